@@ -174,12 +174,12 @@ const STEPS = {
     await hers.fill('[name=password]', PASSWORD);
     await look('welcome', hers);
     await press(hers.getByRole('button'));
-    await hers.locator('.apps a').waitFor();
+    await hers.locator('.apps .tile').waitFor();
     await look('her-apps', hers);
     await guide();
     await page.getByText(t.start.notOpened).waitFor();
     await isOpen(t.start.family);
-    await press(hers.locator('.apps a'));
+    await press(hers.locator('.apps .tile'));
     await hers.getByText('It works').waitFor();
   },
   relativeAgain: () => nuriaReads(read('app')),
@@ -279,7 +279,10 @@ const STEPS = {
     await guide();
     await isDone(t.device.https);
     await page.goto(BOX);
-    const url = await page.locator('.apps a[href^="https://static-site."]').getAttribute('href');
+    const url = await page
+      .locator('.apps a[href^="https://static-site."]')
+      .first()
+      .getAttribute('href');
     writeFileSync('name', url);
     await look('home');
     await nuriaReads(url);

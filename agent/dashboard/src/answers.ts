@@ -688,10 +688,12 @@ export interface DeviceLogin {
   owner: string;
   name: string;
   created: string;
-  /** When last, to the hour; missing if never. */
+  /** When last, to the hour; missing if never. For a browser, when it signed in. */
   used?: string;
-  /** Unless its owner logs in before; missing for a local user's. */
+  /** Unless its owner logs in before; missing for a local user's password. */
   expires?: string;
+  /** Whether it is a browser that stays signed in to apps, and not a password. */
+  remembered: boolean;
 }
 
 export interface Doctor {
@@ -839,13 +841,15 @@ export interface InstalledStack {
   login: boolean;
   /** Whether the app has accounts of its own, and does not take those of the node. */
   own_account: boolean;
+  /** Whether the app takes the node's accounts, which it does only at its HTTPS name. */
+  single_sign_on: boolean;
   /** Where a browser finds it: by its port, or else only by name. */
   url?: string;
   /** Where a browser finds it by name, if it can look up the names of this node's reverse proxy. */
   by_name?: string;
   /** Where it opens on the home network, without HTTPS. */
   home?: string;
-  /** The link to that for the calling device, if it is on that network; needs no login there. */
+  /** The link to that for the calling device, if it is on that network. It signs that device in there, once and within a minute. */
   home_link?: string;
   /** Where other programs find it, if browsers do not: `udp://HOST:PORT`. */
   address?: string;
@@ -1369,6 +1373,10 @@ export interface SiteLink {
   direct?: string;
   /** Whether the app has accounts of its own, and does not take those of the node. */
   own_account: boolean;
+  /** Whether the app takes the node's accounts, which it does only at its HTTPS name. */
+  single_sign_on: boolean;
+  /** A `data:` URL. */
+  icon?: string;
 }
 
 export interface Space {

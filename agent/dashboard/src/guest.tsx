@@ -1,12 +1,14 @@
 /** All that a guest or a tenant sees: their apps and their account. It asks nothing about the node. */
+import { useEffect } from 'preact/hooks';
 import { call } from './api';
 import { app } from './app.lang';
+import { AppLink, ConnectLink, OwnAccount } from './applink';
 import { LanguageChoice, ThemeChoice } from './choices';
 import type { Frame } from './frame';
 import { language } from './i18n';
 import { Jobs } from './jobs';
 import { useLive } from './live';
-import { webAddress } from './pages/myapps';
+import { isByName, webAddress } from './pages/myapps';
 import { overview } from './pages/overview.lang';
 import { Me } from './pages/people';
 import { people } from './pages/people.lang';
@@ -69,9 +71,17 @@ export const GuestFrame: typeof Frame = ({ changeLanguage, leave }) => {
   );
 };
 
+/** The reverse proxy has the family's page; this list is for tenants, and for the node's own port. */
 function Sites() {
   const t = people();
   const live = useLive<OwnSites>('/v1/whoami/sites');
+  const { tenant } = usePerson();
+  const byProxy = live.value?.sites.some(({ url }) =>
+    webAddress(url)?.host.endsWith(`.${location.host}`),
+  );
+  useEffect(() => {
+    if (byProxy && !tenant) location.replace('/.cloudy/apps');
+  }, [byProxy, tenant]);
   return (
     <Await live={live}>
       {({ sites, opened_app }) =>
@@ -91,24 +101,24 @@ function Sites() {
 
 /** By name where that works on this device, else by address, else to the steps for the device. */
 function Site({ site, isFirst }: { site: OwnSites['sites'][number]; isFirst: boolean }) {
-  const { title, url, direct, own_account } = site;
+  const { title, url, direct, icon } = site;
   const works = useOpens(url === direct ? undefined : url);
   const way = webAddress(works ? url : (direct ?? (works === false ? undefined : url)));
   // Behind a login, the node sees for itself who opens an app.
   const tells = isFirst && way && !way.pathname.startsWith('/.cloudy/') && (works || direct);
+  const byName = url !== direct && isByName(way, url);
   return (
     <li>
-      <a
-        href={way?.href ?? `http://${location.hostname}/${language()}`}
-        target="_blank"
-        rel="noopener noreferrer"
-        onClick={() => tells && call('POST', '/v1/whoami/opened-app').catch(() => undefined)}
+      <AppLink
+        url={way ?? new URL(`http://${location.hostname}/${language()}`)}
+        onOpen={() => tells && call('POST', '/v1/whoami/opened-app').catch(() => undefined)}
       >
-        <Picture name={title} title={plain(title)} />
+        <Picture name={title} title={plain(title)} src={icon} />
         {plain(title)}
-        {own_account && <small>{overview().ownAccount}</small>}
+        <OwnAccount app={site} byName={byName} />
         {!way && <small>{overview().setUpDevice}</small>}
-      </a>
+      </AppLink>
+      {way && <ConnectLink way={way} byName={byName} class="connect" />}
     </li>
   );
 }

@@ -6,7 +6,7 @@ import { Button } from './ui';
 
 export function SignOut({ leave }: { leave: () => void }) {
   const signOut = async () => {
-    await call('POST', '/v1/logout', {});
+    await call('POST', '/v1/logout', { device: true });
     leave();
   };
   return (

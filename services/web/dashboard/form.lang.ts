@@ -16,7 +16,10 @@ export const webForm = texts(
       'Obre les aplicacions a la xarxa de casa',
       'A l’adreça d’aquest equip, després d’iniciar la sessió. Sense xifrar.',
     ],
-    'home.extra_networks': ['Més xarxes de casa', 'Com ara la vostra VPN: 100.64.0.0/10 per a Tailscale.'],
+    'home.extra_networks': [
+      'Més xarxes de casa',
+      'Com ara la vostra VPN: 100.64.0.0/10 per a Tailscale.',
+    ],
     domain: ['El vostre domini', 'Només si en teniu un, com ara example.org.'],
   },
   {

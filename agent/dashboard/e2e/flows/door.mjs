@@ -33,6 +33,8 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
     await stage.attic.call('POST', '/v1/users', { name, role, password: PASSWORD });
     const state = { cookies: [], origins: [] };
     const page = (stage.last = await visit(stage.browser, { url }, { size, state }));
+    // From the start page, a guest would go on to the family's page.
+    await page.goto(`${url}/#/people/me`);
     await signIn(page, name, PASSWORD);
     await goTo(page, 'people/me');
     return page;
@@ -62,6 +64,22 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
     await page.getByLabel(words('en').common.showTyped).check();
     await page.locator('input[name=password][type=text]').focus();
     await page.keyboard.press('Enter');
+  }
+
+  async function enter(page, login, password = PASSWORD) {
+    await page.fill('[name=login]', login);
+    await page.fill('[name=password]', password);
+    await page.keyboard.press('Enter');
+  }
+
+  async function look(page, name) {
+    for (const [size, width] of [
+      ['desk', 1440],
+      ['phone', 390],
+    ]) {
+      await page.setViewportSize({ width, height: 900 });
+      await looked(page, `family/${name}`, size);
+    }
   }
 
   const isIn = (page) => page.waitForSelector('#menu', { state: 'attached' });
@@ -167,17 +185,96 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
   it('shows guests the apps that they may open, and no others', async () => {
     const page = await newcomer('avia', 'phone', 'guest');
     const shop = page.getByRole('link', { name: 'Shop' });
-    await goTo(page, '');
+    await page.getByRole('link', { name: people.myApps }).click();
+    await page.waitForURL('**/.cloudy/apps');
     await shop.waitFor();
     await looked(page, 'guest', 'phone');
     await page.setViewportSize({ width: 1440, height: 900 });
     await looked(page, 'guest', 'desk');
     await stage.attic.cloudy('web', 'allow', 'shop', 'admin');
     await page.reload();
-    await goTo(page, '');
     assert.equal(await shop.count(), 0);
     await stage.attic.cloudy('web', 'allow', 'shop', '--people');
     await closed(page);
+  });
+
+  it('remembers a device and shows what to type, until each is revoked', async () => {
+    const page = await newcomer('oriol', 'phone', 'guest');
+    const link = (name) => page.getByRole('link', { name }).first();
+    await anew(page, '/.cloudy/apps');
+    await page.getByLabel('Remember this device').check();
+    await look(page, 'login');
+    await enter(page, 'oriol');
+    await page.locator('li', { hasText: 'Shop' }).getByText('Phone or TV').click();
+    await page.fill('[name=name]', 'Television');
+    await button(page, 'Show what to type').click();
+    const address = await page.locator('#device-address').textContent();
+    await look(page, 'connect');
+    const television = await stage.browser.newPage({ ignoreHTTPSErrors: true });
+    const isLetIn = async () => !(await television.goto(address)).url().includes('/login');
+    assert.ok(await isLetIn());
+    await link('See the apps').click();
+    await link('My account').click();
+    const revoke = (text) => page.locator('li', { hasText: text }).getByRole('button').click();
+    await page.getByText('Remembered since').waitFor();
+    await look(page, 'account');
+    const cookies = await page.context().cookies();
+    assert.ok(cookies.find(({ name }) => name === '__Host-cloudy').expires > 0);
+    await revoke('Television');
+    await page.getByRole('status').waitFor();
+    assert.ok(!(await isLetIn()));
+    await television.close();
+    await revoke('Remembered');
+    await page.locator('[name=login]').waitFor();
+    await closed(page, /401|404/);
+  });
+
+  it('changes a password on the family’s page only with the current one', async () => {
+    const page = await newcomer('quim', 'phone', 'guest');
+    await page.goto(`${url}/.cloudy/account`);
+    for (const [current, role] of [
+      ['not it', 'alert'],
+      [PASSWORD, 'status'],
+    ]) {
+      await page.fill('[name=current]', current);
+      await page.fill('[name=password]', `${PASSWORD} more`);
+      await button(page, 'Change password').click();
+      await page.getByRole(role).waitFor();
+    }
+    await anew(page, '/.cloudy/apps');
+    await enter(page, 'quim', `${PASSWORD} more`);
+    await page.getByText('signed in as').waitFor();
+    await closed(page, /400|401|404/);
+  });
+
+  it('keeps what an app stores in the browser from the next person', async () => {
+    const page = await newcomer('rosa', 'phone', 'guest');
+    await stage.attic.call('POST', '/v1/users', {
+      name: 'sara',
+      role: 'guest',
+      password: PASSWORD,
+    });
+    const shop = url.replace('//', '//shop.');
+    await page.goto(shop);
+    await page.evaluate(() => (localStorage.token = document.cookie = 'token=rosa'));
+    for (const [who, kept] of [
+      ['sara', ['', null]],
+      ['rosa', ['', 'token=rosa']],
+    ]) {
+      await page.goto(`${shop}/.cloudy/logout`);
+      await page.getByRole('button').click();
+      await page.getByText('signed out').waitFor();
+      await page.goto(shop);
+      const opened = page.waitForResponse((it) => it.url() === `${shop}/` && it.ok());
+      await enter(page, who);
+      await opened;
+      await page.goto(shop);
+      assert.deepEqual(
+        await page.evaluate(() => [document.cookie, localStorage.getItem('token')]),
+        kept,
+      );
+    }
+    await closed(page, /401|404|409/);
   });
 
   it('asks a relay for a public name, which agrees, and one press ends it', async () => {

@@ -11,16 +11,19 @@ const DENIED = /401/;
 
 describe('signing in', () => {
   it('tells a wrong password, lets in with the right one, and signs out', async () => {
+    // Signing out ends all of that person's sessions on this device, and other tests need the admin's.
+    const password = 'a long enough password 9';
+    await stage.attic.call('POST', '/v1/users', { name: 'berta', role: 'viewer', password });
     const page = await openSignedOut({ size: 'phone' });
     assert.deepEqual(await audit(page), []);
     await page.getByRole('combobox').selectOption('ca');
     const t = words('ca').app;
-    await page.getByLabel(t.login, { exact: true }).fill('admin');
+    await page.getByLabel(t.login, { exact: true }).fill('berta');
     await page.getByLabel(t.password, { exact: true }).fill('wrong');
     await button(page, t.signIn).click();
     await page.getByRole('alert').waitFor();
     assert.deepEqual(await audit(page), []);
-    await page.getByLabel(t.password, { exact: true }).fill(stage.attic.password);
+    await page.getByLabel(t.password, { exact: true }).fill(password);
     await button(page, t.signIn).click();
     await page.getByRole('heading', { name: words('ca').overview.title }).waitFor();
     await button(page, t.signOut).click();

@@ -28,14 +28,16 @@ export function Devices() {
   };
   return (
     <Card title={t.devices}>
-      <p class="dim">{t.devicesLead}</p>
+      <p class="dim">
+        {t.devicesLead} {t.perApp}
+      </p>
       <ul class="list">
         {live.value?.devices.map((one) => (
           <li key={`${one.owner}/${one.name}`}>
             <span class="grow">
               <strong>{one.name}</strong>{' '}
               <span class="dim">
-                {one.owner}; <Used time={one.used} />
+                {one.owner}; {one.remembered ? t.remembered : <Used time={one.used} />}
               </span>
             </span>
             <Button kind="danger" onClick={() => revoke(one)}>
@@ -46,8 +48,11 @@ export function Devices() {
       </ul>
       {made && (
         <div role="status">
-          <Shown lead={t.made} text={made.password} />
-          <Shown lead={t.inAddress} text={`/.cloudy/device/${made.password}`} />
+          <p>{t.made}</p>
+          <p class="row">
+            <code class="wrap">{made.password}</code>
+            <Copy text={made.password} />
+          </p>
         </div>
       )}
       <Field label={t.device}>
@@ -59,13 +64,3 @@ export function Devices() {
     </Card>
   );
 }
-
-const Shown = ({ lead, text }: { lead: string; text: string }) => (
-  <>
-    <p>{lead}</p>
-    <p class="row">
-      <code class="wrap">{text}</code>
-      <Copy text={text} />
-    </p>
-  </>
-);

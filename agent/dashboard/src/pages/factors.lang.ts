@@ -37,8 +37,8 @@ export const factors = texts(
     device: 'Which device is it for?',
     make: 'Create password',
     made: 'Type it into the app now, with your username: it is not shown again.',
-    inAddress:
-      'If the app has a sign-in of its own, add this to the address of its server instead:',
+    perApp: '“Phone or TV” under an app’s tile shows exactly what to type for that app.',
+    remembered: 'remembered browser',
     revokeLoses: (name: string) => `${name} is locked out at once.`,
   },
   {
@@ -77,7 +77,8 @@ export const factors = texts(
     device: 'Per a quin dispositiu és?',
     make: 'Crea la contrasenya',
     made: 'Escriviu-la ara a l’aplicació, amb el vostre nom d’usuari: no es tornarà a mostrar.',
-    inAddress: 'Si l’aplicació té un inici de sessió propi, afegiu això a l’adreça del servidor:',
+    perApp: '«Mòbil o TV», sota cada aplicació, mostra exactament què cal escriure.',
+    remembered: 'navegador recordat',
     revokeLoses: (name) => `${name} deixa de poder entrar ara mateix.`,
   },
   {
@@ -116,8 +117,8 @@ export const factors = texts(
     device: '¿Para qué dispositivo es?',
     make: 'Crear contraseña',
     made: 'Escríbala ahora en la aplicación, con su nombre de usuario: no se volverá a mostrar.',
-    inAddress:
-      'Si la aplicación tiene su propio inicio de sesión, añada esto a la dirección del servidor:',
+    perApp: '«Móvil o TV», bajo cada aplicación, muestra exactamente qué hay que escribir.',
+    remembered: 'navegador recordado',
     revokeLoses: (name) => `${name} deja de poder entrar ahora mismo.`,
   },
 );

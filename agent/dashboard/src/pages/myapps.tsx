@@ -2,6 +2,7 @@
 import { useState } from 'preact/hooks';
 import rooms from 'rooms:index.ts';
 import { call, path } from '../api';
+import { AppLink, ConnectLink, OwnAccount } from '../applink';
 import { common } from '../common.lang';
 import { language } from '../i18n';
 import { type Live, useLive } from '../live';
@@ -56,22 +57,32 @@ function App({ app }: { app: Installed }) {
   const title = plain(app.title);
   const { url: way, needsSetup } = useWay(app);
   const url = app.state === 'ok' && way;
+  const byName = isByName(way, app.by_name);
+  const face = (
+    <>
+      <Picture name={app.name} title={title} src={app.icon} />
+      {title}
+      {app.state !== 'ok' && <small>{stateWord(app)}</small>}
+      {app.state === 'ok' && <OwnAccount app={app} byName={byName} />}
+      {app.state === 'ok' && needsSetup && <small>{overview().setUpDevice}</small>}
+      {app.state === 'ok' && app.address && <Address text={hostAndPort(app.address)} />}
+    </>
+  );
   return (
     <li class={app.state === 'ok' ? '' : 'off'}>
-      <a
-        {...(url
-          ? { href: url.href, target: '_blank', rel: 'noopener noreferrer' }
-          : { href: link('stacks', 'of', app.name) })}
-      >
-        <Picture name={app.name} title={title} src={app.icon} />
-        {title}
-        {app.state !== 'ok' && <small>{stateWord(app)}</small>}
-        {app.state === 'ok' && app.own_account && <small>{overview().ownAccount}</small>}
-        {app.state === 'ok' && needsSetup && <small>{overview().setUpDevice}</small>}
-        {app.state === 'ok' && app.address && <Address text={hostAndPort(app.address)} />}
-      </a>
+      {url ? (
+        <AppLink url={url}>{face}</AppLink>
+      ) : (
+        <a href={link('stacks', 'of', app.name)}>{face}</a>
+      )}
+      {url && <ConnectLink way={url} byName={byName} class="connect" />}
     </li>
   );
+}
+
+/** Whether a link leads to a site's HTTPS name. */
+export function isByName(way: URL | undefined, name: string | undefined): boolean {
+  return way?.protocol === 'https:' && way.origin === webAddress(name)?.origin;
 }
 
 /** Nobody has stopped an app whose installation failed. */
@@ -128,12 +139,15 @@ export function Entrance({ app }: { app: Installed }) {
     <>
       {url && (
         <>
-          <a class="button primary" href={url.href} target="_blank" rel="noopener noreferrer">
+          <AppLink class="button primary" url={url}>
             <Icon name="open" /> {common().open}
-          </a>
+          </AppLink>
           <span class="dim clip">
-            {(url.href === app.home_link ? new URL(app.home!) : url).host}
+            {url.href === app.home_link && app.home
+              ? `${url.hostname}:${new URL(app.home).port}`
+              : url.host}
           </span>
+          <ConnectLink way={url} byName={isByName(url, app.by_name)} class="button" />
         </>
       )}
       {!url && app.home && (

@@ -4,6 +4,7 @@ export const overview = texts(
   {
     title: 'Your apps',
     ownAccount: 'Separate account',
+    connect: 'Phone or TV',
     onlyAtHome: 'On the box’s home network:',
     setUpDevice: 'Set up this device',
     guide: 'Continue the setup',
@@ -68,6 +69,7 @@ export const overview = texts(
   {
     title: 'Les vostres aplicacions',
     ownAccount: 'Compte a part',
+    connect: 'Mòbil o TV',
     onlyAtHome: 'A la xarxa de casa de l’equip:',
     setUpDevice: 'Configura aquest dispositiu',
     guide: 'Continua la configuració',
@@ -134,6 +136,7 @@ export const overview = texts(
   {
     title: 'Sus aplicaciones',
     ownAccount: 'Cuenta aparte',
+    connect: 'Móvil o TV',
     onlyAtHome: 'En la red de casa del equipo:',
     setUpDevice: 'Configurar este dispositivo',
     guide: 'Continuar la configuración',

@@ -1,7 +1,7 @@
 /**
  * A ceramic tile made from a name: the same name gives the same tile on every box. One quarter is
  * drawn and turned three times, so that tiles join into a wall. It helps to recognise, and proves
- * nothing.
+ * nothing. The reverse proxy's TilePicture draws the same.
  */
 
 import { useId } from 'preact/hooks';

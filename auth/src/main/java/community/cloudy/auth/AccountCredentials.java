@@ -21,6 +21,7 @@ record AccountCredentials(
   Set<String> holders() {
     Set<String> logins = new HashSet<>(issued.keySet());
     sessions.list().forEach(session -> logins.add(session.person().login()));
+    sessions.remembered().forEach(it -> logins.add(it.session().person().login()));
     tokens.list().forEach(token -> logins.add(token.owner()));
     logins.addAll(signIn.devices().ownersAndIssuers());
     logins.addAll(invites.issuers());

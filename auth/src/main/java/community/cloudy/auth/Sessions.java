@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -26,12 +28,19 @@ import org.slf4j.LoggerFactory;
  * Who is logged in. A session is known by 256 random bits that its owner alone holds; here stands
  * their SHA-256. Sessions live in memory, and in a private file only from an orderly end to the
  * next start: after a crash people log in again, and none that was ended comes back. Their time
- * runs by a clock that nobody sets, and is told by the one that people read. Thread-safe.
+ * runs by a clock that nobody sets, and is told by the one that people read. One that is
+ * {@linkplain #remember remembered} goes on for apps. Thread-safe.
  */
 public final class Sessions implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Sessions.class);
 
+  /** For how long after its login a device is remembered. */
+  public static final Duration REMEMBERED = Duration.ofDays(90);
+
+  static final String HEADER = "Cloudy: sha256:login:display:role:means:from:opened:used:groups";
+
   private final LineFile file;
+  private final RememberedDevices remembered;
   private final Limits limits;
   private final InstantSource clock;
   private final InstantSource running;
@@ -41,11 +50,13 @@ public final class Sessions implements AutoCloseable {
 
   private Sessions(
       LineFile file,
+      RememberedDevices remembered,
       Limits limits,
       InstantSource clock,
       InstantSource running,
       SecureRandom random) {
     this.file = file;
+    this.remembered = remembered;
     this.limits = limits;
     this.clock = clock;
     this.running = running;
@@ -68,9 +79,16 @@ public final class Sessions implements AutoCloseable {
    */
   public static Sessions open(
       Path path, Limits limits, InstantSource clock, InstantSource running, SecureRandom random) {
-    String header = "Cloudy: sha256:login:display:role:means:from:opened:used:groups";
-    LineFile file = new LineFile(path, Message.of("part-sessions"), header, 8, 1);
-    Sessions sessions = new Sessions(file, limits, clock, running, random);
+
+    LineFile file = new LineFile(path, Message.of("part-sessions"), HEADER, 8, 1);
+    Sessions sessions =
+        new Sessions(
+            file,
+            new RememberedDevices(path.resolveSibling("remembered"), clock),
+            limits,
+            clock,
+            running,
+            random);
     try {
       file.read().forEach(fields -> sessions.resume(file, fields));
     } catch (AuthException | IllegalArgumentException e) {
@@ -86,20 +104,22 @@ public final class Sessions implements AutoCloseable {
   }
 
   private void resume(LineFile file, List<String> fields) {
+    sessions.put(fields.get(0), parse(file, fields).later(-ahead()).notAfter(running.instant()));
+  }
+
+  static Session parse(LineFile file, List<String> fields) {
     Person.Means means =
         Arrays.stream(Person.Means.values())
             .filter(known -> known.name().equals(fields.get(4)))
             .findFirst()
             .orElseThrow(() -> file.damaged(Message.of("not-a-login-method", fields.get(4))));
     Person person = new Person(fields.get(1), fields.get(2), file.role(fields.get(3)), means);
-    Session kept =
-        new Session(
-            person,
-            fields.stream().skip(8).flatMap(String::lines).collect(Collectors.toSet()),
-            fields.get(5),
-            file.time(fields.get(6)),
-            file.time(fields.get(7)));
-    sessions.put(fields.get(0), kept.later(-ahead()).notAfter(running.instant()));
+    return new Session(
+        person,
+        fields.stream().skip(8).flatMap(String::lines).collect(Collectors.toSet()),
+        fields.get(5),
+        file.time(fields.get(6)),
+        file.time(fields.get(7)));
   }
 
   /** Returns by how many seconds the clock is ahead of the one that nobody sets. */
@@ -115,17 +135,19 @@ public final class Sessions implements AutoCloseable {
       return;
     }
     try {
-      file.write(sessions.entrySet().stream().map(this::fields).toList());
+      file.write(
+          sessions.entrySet().stream()
+              .map(it -> fields(it.getKey(), it.getValue().later(ahead())))
+              .toList());
     } catch (AuthException e) {
       log.warn("People will have to log in again reason={}", e.getMessage());
     }
   }
 
-  private List<String> fields(Map.Entry<String, Session> entry) {
-    Session session = entry.getValue().later(ahead());
+  static List<String> fields(String key, Session session) {
     Person person = session.person();
     return List.of(
-        entry.getKey(),
+        key,
         person.login(),
         person.display(),
         person.role().word(),
@@ -229,8 +251,7 @@ public final class Sessions implements AutoCloseable {
       Secret id, Person person, Set<String> units, String from) {
     Instant now = running.instant();
     purge(now);
-    Session old = sessions.get(key(id));
-    if (old == null || !old.person().login().equals(person.login())) {
+    if (findForApps(id).filter(old -> old.person().login().equals(person.login())).isEmpty()) {
       return Optional.empty();
     }
     sessions.put(key(id), new Session(person, units, Printable.cut(from, 64), now, now));
@@ -246,6 +267,49 @@ public final class Sessions implements AutoCloseable {
                 key(id),
                 (k, old) -> new Session(old.person(), old.units(), old.from(), old.opened(), now)))
         .map(session -> session.later(ahead()));
+  }
+
+  /** A session that goes on for apps, and the name of its device. */
+  public record Remembered(String device, Session session) {
+    /** Returns when it ends. */
+    public Instant expires() {
+      return session.opened().plus(REMEMBERED);
+    }
+  }
+
+  /** Lets a session go on for apps, unless the directory could not confirm its login. */
+  public synchronized void remember(Secret id, String device) {
+    find(id)
+        .filter(it -> it.person().means() != Person.Means.LDAP_OFFLINE)
+        .ifPresent(it -> remembered.add(key(id), it, device));
+  }
+
+  /**
+   * Returns the same as {@link #find}, or else the remembered session. Never use it for the API.
+   */
+  public Optional<Session> findForApps(Secret id) {
+    return find(id).or(() -> remembered.find(key(id)));
+  }
+
+  /** Tells whether a session is remembered. */
+  public boolean isRemembered(Secret id) {
+    return remembered.find(key(id)).isPresent();
+  }
+
+  /** Returns the remembered ones, the oldest first. */
+  public List<Remembered> remembered() {
+    return remembered.list();
+  }
+
+  /** Ends the session of a remembered device; tells whether there was one. */
+  public boolean forget(String login, String device) {
+    List<String> keys =
+        remembered.remove(
+            (key, it) -> it.session().person().login().equals(login) && it.device().equals(device));
+    synchronized (this) {
+      keys.forEach(sessions::remove);
+    }
+    return told(keys.size()) > 0;
   }
 
   /** Tells whether there is such a session still; that is no use of it. */
@@ -267,12 +331,8 @@ public final class Sessions implements AutoCloseable {
 
   /** Ends one session; tells whether there was one. */
   public boolean close(Secret id) {
-    String key = key(id);
-    boolean was;
-    synchronized (this) {
-      was = sessions.remove(key) != null;
-    }
-    return told(was ? 1 : 0) > 0;
+    String own = key(id);
+    return end((key, it) -> key.equals(own)) > 0;
   }
 
   private int told(int ended) {
@@ -289,42 +349,55 @@ public final class Sessions implements AutoCloseable {
 
   /** Ends a session, and the same person's others that were opened from the same address. */
   public void closeDevice(Secret id) {
-    find(id)
-        .ifPresent(
+    findForApps(id).ifPresent(own -> closeDevice(id, own.from()));
+  }
+
+  /**
+   * Ends the same, and those from the address that the device has {@code now}; returns how many.
+   */
+  public int closeDevice(Secret id, String now) {
+    String ownKey = key(id);
+    return findForApps(id)
+        .map(
             own ->
-                close(
-                    it ->
-                        it.person().login().equals(own.person().login())
-                            && it.from().equals(own.from())));
+                end(
+                    (key, it) ->
+                        key.equals(ownKey)
+                            || (it.person().login().equals(own.person().login())
+                                && (it.from().equals(own.from()) || it.from().equals(now)))))
+        .orElse(0);
   }
 
   /** Ends the other sessions of whose that is. */
   public void closeOthers(Secret id) {
-    String own = key(id);
-    boolean any;
-    synchronized (this) {
-      Optional<String> login =
-          Optional.ofNullable(sessions.get(own)).map(it -> it.person().login());
-      any =
-          sessions
-              .entrySet()
-              .removeIf(
-                  it ->
-                      !it.getKey().equals(own)
-                          && login.equals(Optional.of(it.getValue().person().login())));
-    }
-    int unused = told(any ? 1 : 0);
+    String ownKey = key(id);
+    find(id)
+        .ifPresent(
+            own ->
+                end(
+                    (key, it) ->
+                        !key.equals(ownKey) && it.person().login().equals(own.person().login())));
   }
 
   /** Ends all sessions that {@code which} holds for; returns how many. */
   public int close(Predicate<Session> which) {
-    int ended;
+    return end((key, it) -> which.test(it));
+  }
+
+  private int end(BiPredicate<String, Session> which) {
+    Set<String> ended = new HashSet<>();
     synchronized (this) {
-      ended = sessions.size();
-      sessions.values().removeIf(which);
-      ended -= sessions.size();
+      sessions.forEach(
+          (key, it) -> {
+            if (which.test(key, it)) {
+              ended.add(key);
+            }
+          });
+      ended.addAll(
+          remembered.remove((key, it) -> ended.contains(key) || which.test(key, it.session())));
+      sessions.keySet().removeAll(ended);
     }
-    return told(ended);
+    return told(ended.size());
   }
 
   /** Returns the sessions there are, the oldest first. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,53 @@ final class SessionsTest {
 
   private static Person person(String login) {
     return new Person(login, login, Role.VIEWER, Person.Means.LDAP_OFFLINE);
+  }
+
+  private Secret remembered() {
+    Secret id =
+        sessions.open(new Person("pau", "Pau", Role.GUEST, Person.Means.LOCAL), "10.1.2.3").id();
+    sessions.remember(id, "Firefox");
+    return id;
+  }
+
+  @Test
+  void aRememberedDeviceOpensOnlyAppsAfterAPowerCutAndForNinetyDays() {
+    Secret id = remembered();
+    clock.advance(Duration.ofDays(89));
+    sessions = open(clock);
+
+    assertThat(sessions.findForApps(id)).isPresent();
+    assertThat(sessions.find(id)).isEmpty();
+    clock.advance(Duration.ofDays(1));
+    assertThat(sessions.findForApps(id)).isEmpty();
+  }
+
+  @Test
+  void whateverEndsASessionForgetsItsDeviceForGood() {
+    List<Consumer<Secret>> endings =
+        List.of(
+            id -> sessions.close(id),
+            id -> sessions.closeAll("pau"),
+            id -> sessions.closeDevice(remembered()),
+            id -> sessions.closeOthers(remembered()),
+            id -> sessions.remembered().forEach(it -> sessions.forget("pau", it.device())),
+            id -> sessions.openAfter(Optional.of(id), MARIA, Set.of(), "10.1.2.3"));
+    for (Consumer<Secret> ending : endings) {
+      Secret id = remembered();
+      clock.advance(Duration.ofDays(1));
+
+      ending.accept(id);
+
+      assertThat(sessions.findForApps(id)).isEmpty();
+      assertThat(open(clock).findForApps(id)).isEmpty();
+    }
+  }
+
+  @Test
+  void aLoginThatTheDirectoryHasNotConfirmedIsNotRemembered() {
+    sessions.remember(sessions.open(person("pau"), "10.1.2.3").id(), "Firefox");
+
+    assertThat(sessions.remembered()).isEmpty();
   }
 
   @Test

@@ -81,7 +81,8 @@ final class Callers {
         person.flatMap(known -> id),
         origin.veiled(),
         secure,
-        Request.getServerName(request).toLowerCase(Locale.ROOT));
+        Request.getServerName(request).toLowerCase(Locale.ROOT),
+        id);
   }
 
   /**
@@ -177,7 +178,7 @@ final class Callers {
                     .filter(cookie -> cookie.getName().equals(name)))
         .map(HttpCookie::getValue)
         .map(Secret::of)
-        .filter(people.sessions()::isOpen)
+        .filter(id -> people.sessions().isOpen(id) || people.sessions().isRemembered(id))
         .findFirst();
   }
 }

@@ -19,7 +19,8 @@ import java.util.zip.GZIPInputStream;
 final class Dashboard {
   /** What the page may do: nothing but show, ask this node, and play what it made of answers. */
   static final String POLICY =
-      "default-src 'self'; media-src 'self' blob:; object-src 'none'; base-uri 'none'; form-action"
+      "default-src 'self'; media-src 'self' blob:; img-src 'self' data:;"
+          + " object-src 'none'; base-uri 'none'; form-action"
           + " 'self'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types"
           + " 'none';"
           // To find out whether this device can open a site by its name.

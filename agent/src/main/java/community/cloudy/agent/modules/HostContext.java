@@ -3,6 +3,7 @@ package community.cloudy.agent.modules;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.containers.ContainerHost;
+import community.cloudy.agent.containers.HostTiles;
 import community.cloudy.agent.timing.Activity;
 import community.cloudy.agent.timing.Recurring;
 import community.cloudy.base.Message;
@@ -181,7 +182,7 @@ record HostContext(Shared shared, String id, Path folder, RunMode mode, Workload
             people(),
             shared.peers(),
             shared.agreements()),
-        shared.containers().map(HostApps::new).stream());
+        shared.containers().stream().flatMap(it -> Stream.of(new HostApps(it), new HostTiles(it))));
   }
 
   @Override

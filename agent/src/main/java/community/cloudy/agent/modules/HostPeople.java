@@ -18,6 +18,7 @@ import community.cloudy.containers.stores.Imported;
 import community.cloudy.services.spi.AccountReference;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.People;
+import community.cloudy.services.spi.SelfService;
 import community.cloudy.services.spi.carry.PortableAccounts;
 import community.cloudy.services.spi.settings.PersonName;
 import java.net.InetAddress;
@@ -147,7 +148,7 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
   public Optional<Visitor> visitor(String session) {
     return people
         .sessions()
-        .find(Secret.of(session))
+        .findForApps(Secret.of(session))
         .flatMap(found -> visitor(found.person(), found.units(), found.opened()));
   }
 
@@ -304,6 +305,16 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
   }
 
   @Override
+  public void leaveDevice(String session, String from) {
+    people.sessions().closeDevice(Secret.of(session), from);
+  }
+
+  @Override
+  public Optional<SelfService> selfService() {
+    return Optional.of(new HostSelfService(people));
+  }
+
+  @Override
   public ModuleContext.Cancellable onLeave(Runnable listener) {
     return people.sessions().onClose(listener)::run;
   }
@@ -323,7 +334,7 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
   }
 
   /** A name is not resolved. */
-  private static Optional<InetAddress> address(String from) {
+  static Optional<InetAddress> address(String from) {
     try {
       return from.matches("[0-9A-Fa-f:.]{2,45}")
           ? Optional.of(InetAddress.getByName(from))

@@ -1,6 +1,7 @@
 package community.cloudy.agent.people;
 
 import community.cloudy.agent.config.AuthConfig;
+import community.cloudy.auth.Account;
 import community.cloudy.auth.AccountService;
 import community.cloudy.auth.AuditLog;
 import community.cloudy.auth.AuthException;
@@ -11,6 +12,7 @@ import community.cloudy.auth.Factors;
 import community.cloudy.auth.Invites;
 import community.cloudy.auth.LocalUsers;
 import community.cloudy.auth.Login;
+import community.cloudy.auth.LoginResult;
 import community.cloudy.auth.OfflineCache;
 import community.cloudy.auth.PasswordHash;
 import community.cloudy.auth.Roles;
@@ -24,6 +26,7 @@ import community.cloudy.base.SafeFile;
 import community.cloudy.base.state.ClosedFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -71,7 +74,7 @@ public record People(
       List.of("users", "accounts", "factors", "factor-rules");
 
   private static final List<String> ADMITTING =
-      List.of("tokens", "devices", "invites", "backup-codes", "sessions", "offline");
+      List.of("tokens", "devices", "invites", "backup-codes", "sessions", "remembered", "offline");
 
   /** Puts the parts together, with the accounts that are in {@code folder}. */
   public People(
@@ -213,6 +216,22 @@ public record People(
    */
   public void welcome(Secret code, String name, Secret password) {
     FirstAdmin.forget(this, accounts.welcome(code, name, password));
+  }
+
+  /** Checks somebody's own password; that of a namesake does not count. */
+  public LoginResult confirmPassword(String own, Secret password, Optional<InetAddress> from) {
+    String typed = accounts.names().owner(own).map(Account::typed).orElse(own);
+    LoginResult result = login.attempt(typed, password, from);
+    return result instanceof LoginResult.Accepted accepted && !accepted.person().login().equals(own)
+        ? new LoginResult.Rejected()
+        : result;
+  }
+
+  /** Ends a remembered browser or a device password, as {@link Devices#revoke} does. */
+  public void revokeDevice(String owner, String name) {
+    if (!sessions.forget(owner, name)) {
+      devices.revoke(owner, name);
+    }
   }
 
   /** Names whom other settings would lock out; may ask LDAP. */

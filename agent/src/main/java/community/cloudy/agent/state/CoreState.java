@@ -69,6 +69,7 @@ final class CoreState {
           decision("setup-code", UNCHECKED),
           decision("configured-password", UNCHECKED),
           cache("sessions", TEXT),
+          cache("remembered", TEXT),
           cache("offline", TEXT));
 
   static final List<StateEntry> CONTAINERS =

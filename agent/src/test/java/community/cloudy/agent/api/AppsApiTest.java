@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import community.cloudy.agent.api.stacks.InstalledEndpoint;
+import community.cloudy.agent.containers.HostTiles;
 import community.cloudy.auth.Role;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.apps.AppId;
@@ -119,7 +119,7 @@ final class AppsApiTest {
             .get("cloudy", new AppId("nextcloud"))
             .app();
 
-    assertThat(InstalledEndpoint.signingIn(nextcloud))
+    assertThat(HostTiles.signingIn(nextcloud))
         .extracting(Field::name)
         .containsExactly("ADMIN_USER", "ADMIN_PASSWORD");
   }

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param veiled whether a proxy that is not trusted stands between, so that the address is its own
  * @param secure whether their browser speaks TLS to somebody before us
  * @param host by which they have called, without a port; may be empty
+ * @param shown the session in their cookie, also one that is only remembered for apps
  */
 public record Caller(
     Optional<Person> person,
@@ -22,7 +23,8 @@ public record Caller(
     Optional<Secret> session,
     boolean veiled,
     boolean secure,
-    String host) {
+    String host,
+    Optional<Secret> shown) {
   /** The cookie of a session, by the name that all nodes have. */
   public static final String COOKIE = "cloudy_session";
 
@@ -36,7 +38,7 @@ public record Caller(
       Optional<Secret> session,
       boolean veiled,
       boolean secure) {
-    this(person, address, session, veiled, secure, "");
+    this(person, address, session, veiled, secure, "", session);
   }
 
   public Caller(Optional<Person> person, Optional<InetAddress> address, Optional<Secret> session) {
@@ -51,7 +53,8 @@ public record Caller(
         session,
         veiled,
         secure,
-        host);
+        host,
+        shown);
   }
 
   /** Tells whether they make this request as a tenant, and so see only their own stacks. */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Makes, lists and ends passwords for devices: everybody their own, admins all. */
 final class DevicesEndpoint {
@@ -27,9 +28,12 @@ final class DevicesEndpoint {
       String owner,
       String name,
       Instant created,
-      @Doc("When last, to the hour; missing if never.") Optional<Instant> used,
-      @Doc("Unless its owner logs in before; missing for a local user's.")
-          Optional<Instant> expires) {}
+      @Doc("When last, to the hour; missing if never. For a browser, when it signed in.")
+          Optional<Instant> used,
+      @Doc("Unless its owner logs in before; missing for a local user's password.")
+          Optional<Instant> expires,
+      @Doc("Whether it is a browser that stays signed in to apps, and not a password.")
+          boolean remembered) {}
 
   record DeviceAdd(
       @Doc("Of the device.") String name,
@@ -46,14 +50,27 @@ final class DevicesEndpoint {
   }
 
   CompletableFuture<Reply> list(Call call) {
+    Stream<DeviceLogin> passwords =
+        people.devices().list().stream()
+            .map(
+                it ->
+                    new DeviceLogin(
+                        it.owner(), it.name(), it.created(), it.used(), it.expires(), false));
+    Stream<DeviceLogin> browsers =
+        people.sessions().remembered().stream()
+            .map(
+                it ->
+                    new DeviceLogin(
+                        it.session().person().login(),
+                        it.device(),
+                        it.session().opened(),
+                        Optional.of(it.session().opened()),
+                        Optional.of(it.expires()),
+                        true));
     return Reply.now(
         new DeviceList(
-            people.devices().list().stream()
+            Stream.concat(passwords, browsers)
                 .filter(it -> sees(call.caller(), it.owner()))
-                .map(
-                    it ->
-                        new DeviceLogin(
-                            it.owner(), it.name(), it.created(), it.used(), it.expires()))
                 .toList()));
   }
 
@@ -89,7 +106,7 @@ final class DevicesEndpoint {
     if (!sees(call.caller(), owner)) {
       throw new ApiException(ProblemCode.NOT_FOUND, Message.of("no-such-device"));
     }
-    people.devices().revoke(owner, call.at("name"));
+    people.revokeDevice(owner, call.at("name"));
     return list(call);
   }
 }

@@ -11,7 +11,6 @@ import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.tenants.TenantView;
 import community.cloudy.agent.people.FirstAdmin;
 import community.cloudy.agent.people.People;
-import community.cloudy.auth.Account;
 import community.cloudy.auth.Factors;
 import community.cloudy.auth.LoginResult;
 import community.cloudy.auth.Person;
@@ -71,7 +70,10 @@ final class LoginEndpoint {
 
   record OwnPassword(Secret current, @Doc(min = 10) Secret password) {}
 
-  record Logout(@Doc("Ends every session of the caller, not this one alone.") boolean everywhere) {}
+  record Logout(
+      @Doc("Ends every session of the caller, not this one alone.") boolean everywhere,
+      @Doc("Also ends the caller's other sessions from this address, such as those for apps.")
+          boolean device) {}
 
   record PersonJson(
       String login,
@@ -190,15 +192,8 @@ final class LoginEndpoint {
         });
   }
 
-  /** Checks the caller's own password; that of a namesake does not count. */
   static LoginResult confirmPassword(People people, Caller caller, Secret password) {
-    String login = caller.known().login();
-    String typed = people.accounts().names().owner(login).map(Account::typed).orElse(login);
-    LoginResult result = people.login().attempt(typed, password, caller.address());
-    return result instanceof LoginResult.Accepted accepted
-            && !accepted.person().login().equals(login)
-        ? new LoginResult.Rejected()
-        : result;
+    return people.confirmPassword(caller.known().login(), password, caller.address());
   }
 
   Reply answer(LoginResult result, Caller caller) {
@@ -206,9 +201,16 @@ final class LoginEndpoint {
       Sessions.Opened opened =
           people
               .sessions()
-              .openAfter(caller.session(), accepted.person(), accepted.units(), caller.from());
+              .openAfter(caller.shown(), accepted.person(), accepted.units(), caller.from());
       return Reply.json(json(accepted.person(), Optional.of(opened.csrf())))
-          .with("Set-Cookie", cookies(caller, opened.id().revealText(), ""));
+          .with(
+              "Set-Cookie",
+              cookies(
+                  caller,
+                  opened.id().revealText(),
+                  people.sessions().isRemembered(opened.id())
+                      ? "; Max-Age=" + Sessions.REMEMBERED.toSeconds()
+                      : ""));
     }
     return refusal(result, caller);
   }
@@ -245,13 +247,17 @@ final class LoginEndpoint {
   }
 
   CompletableFuture<Reply> logout(Call call) {
-    boolean everywhere = call.body().as(Logout.class).everywhere();
+    Logout asked = call.body().as(Logout.class);
     Sessions sessions = people.sessions();
     Caller caller = call.caller();
-    int ended =
-        everywhere
-            ? sessions.closeAll(caller.known().login())
-            : (int) caller.session().stream().filter(sessions::close).count();
+    int ended;
+    if (asked.everywhere()) {
+      ended = sessions.closeAll(caller.known().login());
+    } else if (asked.device()) {
+      ended = caller.session().map(id -> sessions.closeDevice(id, caller.from())).orElse(0);
+    } else {
+      ended = (int) caller.session().stream().filter(sessions::close).count();
+    }
     return CompletableFuture.completedFuture(
         Reply.json(new SessionsEndpoint.Ended(ended))
             .with("Set-Cookie", cookies(caller, "", "; Max-Age=0") + "\n" + NO_HOME_COOKIE));

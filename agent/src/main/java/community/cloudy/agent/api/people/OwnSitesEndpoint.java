@@ -6,11 +6,13 @@ import community.cloudy.agent.api.call.Caller;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.stacks.InstalledEndpoint;
+import community.cloudy.agent.containers.HostTiles;
 import community.cloudy.agent.modules.HostPeople;
 import community.cloudy.auth.Sessions;
 import community.cloudy.containers.apps.FrontDoor;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
+import community.cloudy.services.spi.AppTiles;
 import community.cloudy.services.spi.SiteDirectory;
 import community.cloudy.services.spi.json.Doc;
 import java.util.ArrayList;
@@ -30,7 +32,9 @@ record OwnSitesEndpoint(Node node, Blocking blocking) {
       String url,
       @Doc("Where the calling device opens it without DNS and a certificate.")
           Optional<String> direct,
-      @Doc(InstalledEndpoint.OWN_ACCOUNT) boolean ownAccount) {}
+      @Doc(InstalledEndpoint.OWN_ACCOUNT) boolean ownAccount,
+      @Doc(InstalledEndpoint.SINGLE_SIGN_ON) boolean singleSignOn,
+      @Doc("A `data:` URL.") Optional<String> icon) {}
 
   CompletableFuture<Reply> list(Call call) {
     Caller caller = call.caller();
@@ -45,23 +49,30 @@ record OwnSitesEndpoint(Node node, Blocking blocking) {
         node.modules().atWork(SiteDirectory.class).map(it -> named(it, caller)).orElse(unnamed);
     FrontDoor door = node.modules().atWork(FrontDoor.class).orElse(FrontDoor.NONE);
     return blocking.run(
-        () -> {
-          Set<String> own =
-              node.containers().map(InstalledEndpoint::withOwnAccounts).orElse(Set.of());
-          return Reply.json(
-              new OwnSites(
-                  links.stream()
-                      .map(
-                          it ->
-                              new SiteLink(
-                                  it.title(),
-                                  it.url(),
-                                  InstalledEndpoint.homeLink(door, it.id(), caller)
-                                      .or(() -> Optional.ofNullable(open.get(it.id()))),
-                                  own.contains(it.id())))
-                      .toList(),
-                  node.people().accounts().visitors().has(caller.known().login())));
-        });
+        () ->
+            Reply.json(
+                new OwnSites(
+                    links.stream()
+                        .map(
+                            it ->
+                                json(
+                                    it,
+                                    InstalledEndpoint.homeLink(door, it.id(), caller)
+                                        .or(() -> Optional.ofNullable(open.get(it.id())))))
+                        .toList(),
+                    node.people().accounts().visitors().has(caller.known().login()))));
+  }
+
+  private SiteLink json(SiteDirectory.SiteLink site, Optional<String> direct) {
+    AppTiles.Tile tile =
+        node.containers().map(it -> new HostTiles(it).of(site.id())).orElse(AppTiles.Tile.PLAIN);
+    return new SiteLink(
+        site.title(),
+        site.url(),
+        direct,
+        tile.needsOwnAccount(true),
+        tile.singleSignOn(),
+        tile.icon());
   }
 
   /** The node does not see who opens an app at its own port, so the page tells it. */

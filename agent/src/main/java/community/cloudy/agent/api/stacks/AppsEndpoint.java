@@ -12,6 +12,7 @@ import community.cloudy.agent.api.jobs.Jobs;
 import community.cloudy.agent.api.stacks.AppJson.AppSummary;
 import community.cloudy.agent.containers.AppsHost;
 import community.cloudy.agent.containers.ContainerHost;
+import community.cloudy.agent.containers.HostTiles;
 import community.cloudy.agent.modules.HostPeople;
 import community.cloudy.agent.updates.Updates;
 import community.cloudy.auth.Person;
@@ -53,8 +54,6 @@ final class AppsEndpoint {
   static final Set<String> ICON_PARAMETERS = Set.of("catalogue");
 
   static final int MAX_APPS = 100_000;
-  private static final Map<String, String> ICONS =
-      Map.of(".svg", "image/svg+xml", ".jpg", "image/jpeg", ".webp", "image/webp");
 
   static final String LANGUAGE = "In which language; by default as Accept-Language says.";
 
@@ -206,7 +205,7 @@ final class AppsEndpoint {
                   .icon()
                   .orElseThrow(
                       () -> new ApiException(ProblemCode.NOT_FOUND, Message.of("app-has-no-icon")));
-          String type = ICONS.getOrDefault(name.substring(name.lastIndexOf('.')), "image/png");
+          String type = HostTiles.iconType(name);
           return new Reply(200, type, offer.folder().file(name).orElseThrow())
               .with("Content-Security-Policy", "default-src 'none'; sandbox");
         });
@@ -261,7 +260,7 @@ final class AppsEndpoint {
           return new InstalledApp(
               stack,
               apps.schedules().cover(stack).map(Schedule::at),
-              !InstalledEndpoint.signingIn(apps.installer().app(stack)).isEmpty(),
+              !HostTiles.signingIn(apps.installer().app(stack)).isEmpty(),
               notes);
         });
   }

@@ -7,29 +7,25 @@ import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.containers.EngineCalls;
 import community.cloudy.agent.containers.ContainerHost;
+import community.cloudy.agent.containers.HostTiles;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.base.RefusedException;
-import community.cloudy.containers.apps.App;
 import community.cloudy.containers.apps.Field;
-import community.cloudy.containers.apps.FieldKind;
 import community.cloudy.containers.apps.FrontDoor;
 import community.cloudy.containers.apps.InstalledApp;
 import community.cloudy.containers.apps.Language;
-import community.cloudy.containers.apps.OpenId;
 import community.cloudy.containers.backup.Schedules;
-import community.cloudy.containers.compose.EnvFile;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Protocol;
 import community.cloudy.containers.engine.PublishedPort;
 import community.cloudy.containers.stacks.ServiceState;
 import community.cloudy.containers.stacks.Stack;
 import community.cloudy.containers.stacks.StackException;
-import community.cloudy.containers.stacks.StackFiles;
-import community.cloudy.containers.stacks.StackHooks;
 import community.cloudy.gossip.discovery.ServiceSpec;
+import community.cloudy.services.spi.AppTiles;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Flat;
 import community.cloudy.services.spi.json.Sentence;
@@ -42,20 +38,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Tells of what is installed here as people use it: where to open it, and how to sign in. */
 public final class InstalledEndpoint {
   static final Set<String> PARAMETERS = Set.of("lang");
-
-  /** What a name is called that belongs to a password, such as ADMIN_USER to ADMIN_PASSWORD. */
-  private static final Pattern LOGIN = Pattern.compile("(.*_)?(USER(NAME)?|LOGIN|E?MAIL)");
-
-  /** Generated secrets that people type: passwords, but not those between an app's own services. */
-  private static final Pattern TYPED =
-      Pattern.compile("(?!.*(DB|DATABASE|SQL|POSTGRES|MONGO|REDIS)).*PASSWORD");
 
   static final String BY_NAME =
       "Where a browser finds it by name, if it can look up the names of this node's reverse proxy.";
@@ -63,6 +50,10 @@ public final class InstalledEndpoint {
   /** What the API says of the field {@code own_account}. */
   public static final String OWN_ACCOUNT =
       "Whether the app has accounts of its own, and does not take those of the node.";
+
+  /** The same of {@code single_sign_on}. */
+  public static final String SINGLE_SIGN_ON =
+      "Whether the app takes the node's accounts, which it does only at its HTTPS name.";
 
   private static final String LABEL = "cloudy.service.";
   private static final Set<Integer> SECURE = Set.of(443, 8443);
@@ -84,6 +75,7 @@ public final class InstalledEndpoint {
       @Doc("The path of its icon.") Optional<String> icon,
       @Doc("Whether a name and password are known.") boolean login,
       @Doc(OWN_ACCOUNT) boolean ownAccount,
+      @Doc(SINGLE_SIGN_ON) boolean singleSignOn,
       @Doc("Where a browser finds it: by its port, or else only by name.") Optional<String> url,
       @Doc(BY_NAME) Optional<String> byName,
       @Doc("Where it opens on the home network, without HTTPS.") Optional<String> home,
@@ -174,6 +166,7 @@ public final class InstalledEndpoint {
             .findFirst()
             .or(() -> app.map(one -> one.app().title().in(language)))
             .orElse(stack.name());
+    AppTiles.Tile tile = new HostTiles(host).ofStack(stack.name());
     FrontDoor door = host.apps().door();
     Map<String, String> sites = door.sites();
     Optional<String> byName = first(stack, id -> Optional.ofNullable(sites.get(id)));
@@ -183,9 +176,9 @@ public final class InstalledEndpoint {
         StackJson.problem(stack),
         Printable.of(title),
         app.flatMap(one -> icon(host, one)),
-        app.filter(one -> !signingIn(one.app()).isEmpty()).isPresent(),
-        app.isPresent()
-            && hasOwnAccounts(app.get().app(), host.stacks().appliedFiles(stack.name())),
+        app.filter(one -> !HostTiles.signingIn(one.app()).isEmpty()).isPresent(),
+        tile.needsOwnAccount(true),
+        tile.singleSignOn(),
         url,
         byName,
         first(stack, door::homeUrl),
@@ -300,7 +293,7 @@ public final class InstalledEndpoint {
                               .filter(
                                   it ->
                                       (asked.all() && it.isSecret())
-                                          || signingIn(app).contains(it)))
+                                          || HostTiles.signingIn(app).contains(it)))
                   .flatMap(field -> login(field, files, language).stream())
                   .toList());
         });
@@ -318,60 +311,5 @@ public final class InstalledEndpoint {
                     field.label().in(language),
                     Printable.of(value),
                     field.isSecret()));
-  }
-
-  /**
-   * Tells whether a stack with these files is an app that people sign in to, without single sign-on
-   * now.
-   */
-  private static boolean hasOwnAccounts(App app, StackFiles files) {
-    String issuer = app.openid().map(OpenId::issuer).orElse(StackHooks.ISSUER);
-    return (app.contract().claim() || !signingIn(app).isEmpty())
-        && EnvFile.read(files.env()).getOrDefault(issuer, "").isEmpty();
-  }
-
-  /** Returns the site ids of the apps that have accounts of their own. Reads the disk. */
-  public static Set<String> withOwnAccounts(ContainerHost host) {
-    return host.stacks().names().stream()
-        .flatMap(stack -> ownAccountSites(host, stack))
-        .collect(Collectors.toSet());
-  }
-
-  private static Stream<String> ownAccountSites(ContainerHost host, String stack) {
-    try {
-      StackFiles files = host.stacks().appliedFiles(stack);
-      return InstalledApp.among(files.content())
-          .filter(it -> hasOwnAccounts(it.app(), files))
-          .stream()
-          .flatMap(it -> it.app().announces().stream())
-          .map(it -> ServiceSpec.idOf("container", stack + "-" + it.service()));
-    } catch (RefusedException e) {
-      // It is being removed, or its own check reports it.
-      return Stream.empty();
-    }
-  }
-
-  /** Returns the passwords that people type, and the names that go with them. */
-  public static List<Field> signingIn(App app) {
-    Set<String> groups =
-        app.fields().stream()
-            .filter(InstalledEndpoint::isPassword)
-            .map(InstalledEndpoint::group)
-            .collect(Collectors.toSet());
-    return app.fields().stream()
-        .filter(
-            field ->
-                isPassword(field)
-                    || (LOGIN.matcher(field.name()).matches() && groups.contains(group(field))))
-        .toList();
-  }
-
-  private static boolean isPassword(Field field) {
-    return field.kind() instanceof FieldKind.Password
-        || (field.isSecret() && TYPED.matcher(field.name()).matches());
-  }
-
-  private static String group(Field field) {
-    return field.name().substring(0, field.name().lastIndexOf('_') + 1);
   }
 }

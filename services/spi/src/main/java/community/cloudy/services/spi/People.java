@@ -283,6 +283,16 @@ public interface People {
     leave(session);
   }
 
+  /** Also ends those from the address that the device has now. */
+  default void leaveDevice(String session, String from) {
+    leaveDevice(session);
+  }
+
+  /** Returns what people can do to their own accounts; empty for another node's. */
+  default Optional<SelfService> selfService() {
+    return Optional.empty();
+  }
+
   /**
    * Calls {@code listener} whenever sessions were ended by somebody, be it their owner or who took
    * the account away; it must be quick. Those that end by themselves are not told.

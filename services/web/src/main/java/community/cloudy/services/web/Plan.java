@@ -218,14 +218,14 @@ final class Plan {
         .distinct()
         .forEach(host -> shown.add(lent(standby.certificate(host).served())));
     Map<String, List<String>> asking = asking(sites, bases, settings);
-    Optional<Home> home = home(settings.home(), sites, lodged.allowed().keySet());
+    Optional<Home> home = home(settings.home(), sites, lodged);
     Door door =
         new Door(
             bases,
             List.copyOf(sites.byId().values()),
             settings.dashboard() ? Sites.dashboard(context) : Optional.empty(),
             context.publicPage(),
-            guard(lodged, sites, !asking.isEmpty() || home.isPresent(), name),
+            guard(lodged, sites, bases.stream().anyMatch(Base::isSecure) || home.isPresent(), name),
             new PublicNames(context, folders, settings.outside()).served(sites.byId()),
             settings.listen().stream().map(InetAddress::getHostAddress).toList(),
             settings.httpPort(),
@@ -252,7 +252,7 @@ final class Plan {
   }
 
   /** Finds the sites that are private or in a container; none of another node. */
-  private Optional<Home> home(HomeSettings settings, Sites sites, Set<String> guarded) {
+  private Optional<Home> home(HomeSettings settings, Sites sites, Lodgers.Served rules) {
     Optional<HomeNetwork> network =
         settings.enabled()
             ? HomeNetwork.of(settings, HostNetwork.read(), context.listenAddress(), context.node())
@@ -260,7 +260,7 @@ final class Plan {
     Set<String> ids = new TreeSet<>();
     Set<String> direct = new TreeSet<>();
     if (network.isPresent()) {
-      ids.addAll(guarded);
+      ids.addAll(rules.allowed().keySet());
       sites.closed().keySet().forEach(spec -> ids.add(spec.id()));
       // An open port is published at one address, which a VPN's devices do not reach.
       seen.containers().stream()
@@ -282,7 +282,14 @@ final class Plan {
     byId.keySet().retainAll(ports.keySet());
     return network.map(
         it ->
-            new Home(it, ports, byId, settings.nullOrigin(), doorkeeper.maintenancePass(), direct));
+            new Home(
+                it,
+                ports,
+                byId,
+                settings.nullOrigin(),
+                doorkeeper.maintenancePass(),
+                direct,
+                rules.ownLogin()));
   }
 
   private List<String> down(Sites sites) {

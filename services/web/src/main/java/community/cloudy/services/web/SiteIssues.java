@@ -1,12 +1,12 @@
 package community.cloudy.services.web;
 
-import community.cloudy.services.web.caddy.Home;
-import community.cloudy.services.web.settings.HomeSettings;
-import community.cloudy.services.web.caddy.Door;
 import community.cloudy.base.Message;
 import community.cloudy.containers.activation.ContainerService;
 import community.cloudy.services.spi.Issue;
+import community.cloudy.services.web.caddy.Door;
+import community.cloudy.services.web.caddy.Home;
 import community.cloudy.services.web.settings.Allowed;
+import community.cloudy.services.web.settings.HomeSettings;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +27,20 @@ record SiteIssues(Instant now) {
   }
 
   /** A list in place of the default may leave out every network that the node is in. */
-Stream<Issue> homeShutOut(Door door, HomeSettings settings) {
-return door.home().map(Home::network).filter(it -> !settings.networks().isEmpty() && !it.isAttached()).map(it -> Issue.warning("home networks", Message.of("home-networks-without-own", it.host()), now).withFix(Message.of("home-networks-without-own-fix"))).stream();
-}
+  Stream<Issue> homeShutOut(Door door, HomeSettings settings) {
+    return door
+        .home()
+        .map(Home::network)
+        .filter(it -> !settings.networks().isEmpty() && !it.isAttached())
+        .map(
+            it ->
+                Issue.warning(
+                        "home networks", Message.of("home-networks-without-own", it.host()), now)
+                    .withFix(Message.of("home-networks-without-own-fix")))
+        .stream();
+  }
 
-/** Of the sites whose forms were refused for their origin, the ones that still are. */
+  /** Of the sites whose forms were refused for their origin, the ones that still are. */
   Stream<Issue> refusedForms(List<String> ids, List<String> admitted) {
     return ids.stream()
         .filter(id -> !admitted.contains(id))

@@ -272,7 +272,7 @@ final class LoginIT {
     marias();
     for (String to : List.of("https://evil.example/", "//evil.example/", "/%5Cevil.example")) {
       assertThat(Visit.header("Location", maria.once(maria.url("", "/.cloudy/login?to=" + to))))
-          .isEqualTo("/.cloudy/apps");
+          .isEqualTo("/");
       assertThat(maria.once(maria.url("", "/.cloudy/enter?site=evil.example&way=a&path=" + to)))
           .contains(" 404 ");
       String way = "/.cloudy/enter?site=wiki." + Visit.DOMAIN + "&way=a&path=" + to;

@@ -168,18 +168,16 @@ public final class CaddyConf {
       routes.add(Json.route(List.of(), Json.text("503", NO_ANSWER)));
     } else {
       List<Base> secure = door.bases().stream().filter(Base::isSecure).toList();
-      ObjectNode proxy = proxy(site);
+      Optional<Guard> login =
+          login(site).filter(any -> !home.ownLogin().contains(id)).map(it -> it.atHome(id));
+      ObjectNode proxy = proxy(site, login);
       home.keepHost(
           proxy,
           port,
           origins(hosts(site, secure)),
           origins(secure.stream().map(Base::name).toList()));
       routes.addAll(
-          site(
-              site,
-              path("/*"),
-              Optional.of(guard.atHome(id)),
-              Home.isolated(proxy, port, isGuarded(site))));
+          site(site, path("/*"), login, home.isolated(proxy, id, port, login.isPresent())));
     }
     return routes;
   }
@@ -315,6 +313,10 @@ public final class CaddyConf {
     door.dashboard()
         .filter(site -> !own.isEmpty())
         .ifPresent(site -> routes.addAll(site(site, own)));
+    if (door.guard().filter(it -> !it.sites().isEmpty()).isPresent() && !own.isEmpty()) {
+      routes.add(
+          Json.route(List.of(Json.texts(host(own), "path", List.of("/"))), Json.to(Guard.APPS)));
+    }
     down().ifPresent(routes::add);
     String port = door.httpPort() == 80 ? "" : ":" + door.httpPort();
     routes.add(Json.route(List.of(), Json.to("http://" + door.first().name() + port + "/")));
@@ -340,13 +342,13 @@ public final class CaddyConf {
     return Json.route(List.of(path(MARK)), answer);
   }
 
-  private boolean isGuarded(Site site) {
-    return door.guard().filter(guard -> guard.sites().contains(site)).isPresent();
+  private Optional<Guard> login(Site site) {
+    return door.guard().filter(guard -> guard.sites().contains(site));
   }
 
   /** Returns a site without HTTPS, which those do not have where people log in. */
   private List<ObjectNode> open(Site site, Set<String> hosts) {
-    if (!isGuarded(site)) {
+    if (login(site).isEmpty()) {
       return site(site, hosts);
     }
     return List.of(Json.route(List.of(host(hosts)), Json.text(403, NO_HTTPS)));
@@ -359,28 +361,28 @@ public final class CaddyConf {
   private List<ObjectNode> secured(Site site, Set<String> hosts, int port) {
     String names = Json.anyOf(hosts);
     String ports = "80|" + door.httpPort() + "|" + port;
-    ObjectNode proxy = proxy(site);
+    ObjectNode proxy = proxy(site, login(site));
     proxy
         .withObject("/headers/response/replace")
         .putArray("Location")
         .addObject()
         .put("search_regexp", "(?i)^http://(" + names + ")(?::(?:" + ports + "))?([/?#]|$)")
         .put("replace", "https://$1" + (port == 443 ? "" : ":" + port) + "$2");
-    if (isGuarded(site)) {
+    if (login(site).isPresent()) {
       AppCookies.byAccount(proxy);
     }
-    return site(site, host(hosts), door.guard(), proxy);
+    return site(site, host(hosts), login(site), proxy);
   }
 
   private List<ObjectNode> site(Site site, Set<String> hosts) {
-    return site(site, host(hosts), door.guard(), proxy(site));
+    return site(site, host(hosts), login(site), proxy(site, login(site)));
   }
 
   private List<ObjectNode> site(
       Site site, ObjectNode match, Optional<Guard> login, ObjectNode proxy) {
     List<ObjectNode> routes = new ArrayList<>();
     Optional<ObjectNode> maintenance = door.maintenance().handler(site, page);
-    if (!isGuarded(site)) {
+    if (login.isEmpty()) {
       maintenance.ifPresent(it -> routes.add(Json.passing(match, it)));
     }
     String path = site.at().path();
@@ -389,9 +391,9 @@ public final class CaddyConf {
       routes.add(Json.route(List.of(top), Json.to(Json.plain(path))));
     }
     List<ObjectNode> handlers = new ArrayList<>(List.of(without(MANY_CLAIMS), withoutClaims()));
-    login.filter(any -> isGuarded(site)).ifPresent(guard -> handlers.add(guard.handler(site)));
+    login.ifPresent(guard -> handlers.add(guard.handler(site)));
     // After the login, so that strangers learn nothing about a private site.
-    maintenance.filter(any -> isGuarded(site)).ifPresent(handlers::add);
+    maintenance.filter(any -> login.isPresent()).ifPresent(handlers::add);
     handlers.add(proxy);
     routes.add(Json.route(List.of(match), handlers.toArray(ObjectNode[]::new)));
     return routes;
@@ -411,7 +413,7 @@ public final class CaddyConf {
     return Json.all(Json.passing(Json.not(none), without(CLAIMS)));
   }
 
-  private ObjectNode proxy(Site site) {
+  private ObjectNode proxy(Site site, Optional<Guard> login) {
     ServiceEndpoint at = site.at();
     // Streams are flushed at once without a word; with flush_interval, 2.6 cuts off who comes just
     // while it reads another configuration.
@@ -439,7 +441,7 @@ public final class CaddyConf {
         .forEach(
             (name, value) -> {
               Optional<String> who = Guard.told(value);
-              if (who.isPresent() && !isGuarded(site)) {
+              if (who.isPresent() && login.isEmpty()) {
                 // Nobody knows who calls, and who calls must not say it.
                 request.withArrayProperty("delete").add(name);
               } else {

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param nullOrigin the ids of sites that get requests whose origin is hidden
  * @param pass the value of {@link MaintenancePage#PASS} with which the node checks them itself
  * @param direct the ids of public sites whose own port is open at one address of the node
+ * @param ownLogin the ids of private sites that open here without the node's login
  */
 public record Home(
     HomeNetwork network,
@@ -28,7 +29,8 @@ public record Home(
     Map<String, Site> byId,
     List<String> nullOrigin,
     String pass,
-    Set<String> direct) {
+    Set<String> direct,
+    Set<String> ownLogin) {
   /** Explains, at a site's port, that its single sign-on needs its name. */
   public static final String NO_SSO = Guard.OWN + "no-sso";
 
@@ -121,7 +123,7 @@ public record Home(
               Json.to(HomeNetwork.origin(network.hostIn(range), port) + "{http.request.uri}")));
     }
     routes.add(foreign());
-    if (!nullOrigin.contains(id)) {
+    if (!nullOrigin.contains(id) && !ownLogin.contains(id)) {
       ObjectNode refusal = guard.atHome(id).proxy();
       refusal.putObject("rewrite").put("method", "GET").put("uri", NO_ORIGIN);
       routes.add(Json.route(List.of(withoutOrigin()), refusal));
@@ -157,12 +159,15 @@ public record Home(
   }
 
   /** Changes a site's proxy so that it gets no session but its own, and no other page reads it. */
-  static ObjectNode isolated(ObjectNode proxy, int port, boolean hasLogin) {
+  ObjectNode isolated(ObjectNode proxy, String id, int port, boolean hasLogin) {
     AppCookies.byPort(proxy, port, hasLogin);
     ObjectNode response = response(proxy);
     Json.replace(response.withArray("/replace/Referrer-Policy"), "no-referrer\\s*$", "same-origin");
-    response.putObject("set").putArray("Cross-Origin-Resource-Policy").add("same-origin");
-    response.putObject("add").putArray("Content-Security-Policy").add("frame-ancestors 'self'");
+    // A television's app is a page without an origin, which shows the site in a frame.
+    if (!ownLogin.contains(id)) {
+      response.putObject("set").putArray("Cross-Origin-Resource-Policy").add("same-origin");
+      response.putObject("add").putArray("Content-Security-Policy").add("frame-ancestors 'self'");
+    }
     return Json.all(Json.route(List.of(), revalidated(), proxy));
   }
 

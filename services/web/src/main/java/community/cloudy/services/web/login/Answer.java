@@ -21,7 +21,7 @@ public record Answer(int status, String type, String content, List<Header> heade
 
   // No form-action: browsers hold it against where a login leads, too, which is another name.
   private static final String POLICY =
-      "default-src 'none'; style-src 'self'; frame-ancestors 'none'; base-uri 'none'; script-src 'self' 'sha256-"
+      "default-src 'none'; style-src 'self'; img-src data:; frame-ancestors 'none'; base-uri 'none'; script-src 'self' 'sha256-"
           + Base64.getEncoder()
               .encodeToString(Sha256.begin().digest(Pages.SEND.getBytes(StandardCharsets.US_ASCII)))
           + "'";

@@ -1,6 +1,7 @@
 package community.cloudy.services.web.login;
 
 import community.cloudy.base.Message;
+import community.cloudy.services.spi.AppTiles;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.People;
 import community.cloudy.services.spi.ServiceException;
@@ -58,8 +59,12 @@ public final class Doorkeeper implements AutoCloseable {
     secret = Opaque.hash("door " + key);
     healthToken = Opaque.next(context.random());
     Seal seal = new Seal(Base64.getUrlDecoder().decode(key), context.random());
+    FamilyPage family =
+        new FamilyPage(
+            context.node(), context.find(AppTiles.class).orElse(id -> AppTiles.Tile.PLAIN));
     gates =
-        (people, provider) -> new Gate(people, context.random(), context.clock(), seal, provider);
+        (people, provider) ->
+            new Gate(people, context.random(), context.clock(), seal, provider, family);
     gate = gates.apply(context.people(), openid);
 
     notes = new Notes(Opaque.hash("notes " + key).substring(0, 22), caddy, context.clock());

@@ -4,21 +4,16 @@ import community.cloudy.services.spi.People;
 import community.cloudy.services.web.caddy.Guard;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
-import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** The forms by which people come in and go out. Thread-safe. */
 final class Forms {
 
-  /** Of the threads that answer, one at least is left to judge requests while people log in. */
-  private static final int LOGINS = 3;
-
   private final People people;
   private final Browsers browsers;
-  private final Semaphore logins = new Semaphore(LOGINS);
+  private final String box;
 
-  Forms(Browsers browsers) {
+  Forms(Browsers browsers, String box) {
+    this.box = box;
     this.browsers = browsers;
     people = browsers.people();
   }
@@ -28,11 +23,21 @@ final class Forms {
     return asked.isHome() ? Optional.empty() : people.challenge();
   }
 
+  private Optional<Boolean> remember(Asked asked) {
+    return people.selfService().map(any -> !asked.field("remember").isEmpty());
+  }
+
+  /** An address says nothing to a family. */
+  private String node(Asked asked) {
+    return asked.isHome() ? box : asked.host();
+  }
+
   Answer answer(Asked asked) {
     return switch (asked.path()) {
       case "/.cloudy/login" -> asked.isPost() ? logIn(asked) : form(asked);
       case "/.cloudy/welcome" -> asked.isPost() ? welcome(asked) : invited(asked, "");
       case "/.cloudy/logout" -> logout(asked);
+      case "/.cloudy/forgot" -> Pages.of(asked).leads(200, "/.cloudy/welcome?reset=yes", "forgot");
       default -> Pages.of(asked).says(404, "gone");
     };
   }
@@ -47,7 +52,8 @@ final class Forms {
   /** Returns where a login leads: to a page of the door at this name, or to the start. */
   private static String target(Asked asked) {
     String to = Gate.local(asked.field("to"));
-    return to.startsWith(Guard.OWN) ? to : Guard.APPS;
+    String start = asked.isHome() ? Guard.APPS : "/";
+    return to.startsWith(Guard.OWN) ? to : start;
   }
 
   private Answer form(Asked asked, String to, String problem, Object... values) {
@@ -56,30 +62,16 @@ final class Forms {
         form ->
             Pages.of(asked)
                 .login(
-                    asked.host(),
-                    new Pages.Form(to, form, "", challenge(asked)),
+                    node(asked),
+                    new Pages.Form(to, form, "", challenge(asked), remember(asked)),
                     asked.field("login"),
                     problem,
                     values));
   }
 
-  /** Has somebody try to come in, unless the form is an old one or too many do so at once. */
-  private Answer inTurn(Asked asked, Function<String, Answer> again, Supplier<Answer> entry) {
-    if (!browsers.isOwnForm(asked)) {
-      return again.apply("late");
-    } else if (!logins.tryAcquire()) {
-      return again.apply("unavailable");
-    }
-    try {
-      return entry.get();
-    } finally {
-      logins.release();
-    }
-  }
-
   private Answer logIn(Asked asked) {
     String to = target(asked);
-    return inTurn(asked, problem -> form(asked, to, problem), () -> enter(asked, to));
+    return browsers.inTurn(asked, problem -> form(asked, to, problem), () -> enter(asked, to));
   }
 
   private People.Login tried(Asked asked) {
@@ -114,27 +106,36 @@ final class Forms {
   private Answer second(Asked asked, People.Challenged more, String problem) {
     return Pages.of(asked)
         .second(
-            new Pages.Form(target(asked), asked.field("form"), more.ticket(), challenge(asked)),
+            new Pages.Form(
+                target(asked),
+                asked.field("form"),
+                more.ticket(),
+                challenge(asked),
+                remember(asked)),
             more.hasCodes(),
             problem);
   }
 
   private Answer invited(Asked asked, String problem) {
+    // The link for another password names the account.
+    boolean isReset =
+        !asked.field("reset").isEmpty() || (!asked.isPost() && !asked.field("login").isEmpty());
     return browsers.withForm(
         asked,
         form ->
             Pages.of(asked)
                 .invited(
-                    asked.host(),
+                    node(asked),
                     target(asked),
                     form,
                     asked.field("code"),
                     asked.field("login"),
+                    isReset,
                     problem));
   }
 
   private Answer welcome(Asked asked) {
-    return inTurn(asked, problem -> invited(asked, problem), () -> accept(asked));
+    return browsers.inTurn(asked, problem -> invited(asked, problem), () -> accept(asked));
   }
 
   private Answer accept(Asked asked) {
@@ -160,10 +161,17 @@ final class Forms {
   private Answer logout(Asked asked) {
     boolean isKnown = browsers.visitor(asked).isPresent();
     if (isKnown && !browsers.isOwnForm(asked)) {
-      return browsers.withForm(asked, form -> Pages.of(asked).logout(asked.host(), form));
+      return browsers.withForm(
+          asked,
+          form -> Pages.of(asked).logout(node(asked), form, people.selfService().isPresent()));
+    }
+    if (isKnown && !asked.field("everywhere").isEmpty()) {
+      people
+          .selfService()
+          .ifPresent(it -> it.leaveEverywhere(browsers.session(asked).orElseThrow()));
     }
     // The cookies of the node's other hosts can be neither read nor deleted from here.
-    browsers.session(asked).ifPresent(people::leaveDevice);
+    browsers.session(asked).ifPresent(it -> people.leaveDevice(it, asked.from()));
     return Cookies.setPlain(
         asked,
         Pages.of(asked).leads(200, "/.cloudy/login", "out"),

@@ -9,9 +9,7 @@ import java.net.InetAddress;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,6 +42,7 @@ final class Gate {
   private final BiFunction<Asked, Places, Answer> openid;
   private final Browsers browsers;
   private final Forms forms;
+  private final FamilyPage family;
   private final Set<String> refusedForms = ConcurrentHashMap.newKeySet();
 
   Gate(
@@ -51,14 +50,16 @@ final class Gate {
       RandomGenerator random,
       InstantSource clock,
       Seal seal,
-      BiFunction<Asked, Places, Answer> openid) {
+      BiFunction<Asked, Places, Answer> openid,
+      FamilyPage family) {
+    this.family = family;
     this.people = people;
     this.random = random;
     this.seal = seal;
     this.openid = openid;
     codes = new Codes(clock, random);
     browsers = new Browsers(people, new Cookies(seal), random);
-    forms = new Forms(browsers);
+    forms = new Forms(browsers, family.box());
   }
 
   Answer answer(Asked asked, Places places) {
@@ -160,7 +161,10 @@ final class Gate {
       return challenging(asked, Pages.of(asked).says(401, "devices", site.title()));
     } else if (!asked.isForPage()) {
       return challenging(
-          asked, Pages.of(asked).leads(401, at.url() + "/", "login.first", site.title()));
+          asked,
+          Pages.of(asked)
+              .leads(
+                  401, at.url() + "/", "login.first", site.title(), at.url() + ConnectPage.PATH));
     }
     String way = way(asked);
     String back = wayBack(asked, site, way);
@@ -212,6 +216,7 @@ final class Gate {
     return switch (asked.path()) {
       case "/.cloudy/in" -> arrive(asked, site, at);
       case "/.cloudy/logout", Guard.APPS -> Answer.to(login + asked.path());
+      case ConnectPage.PATH -> Answer.to(login + ConnectPage.of(site));
       case Home.NO_ORIGIN -> refuseForm(asked, site);
       case Home.NO_SSO ->
           Pages.of(asked).leads(409, at.places().url(site.host()) + "/", "sso", site.host());
@@ -255,7 +260,10 @@ final class Gate {
     return switch (asked.path()) {
       case "/.cloudy/enter" -> enter(asked, at.places());
       case OPEN -> open(asked, at);
-      case Guard.APPS -> apps(asked, at);
+
+      case Guard.APPS -> family.answer(asked, at, browsers.visitor(asked));
+      case ConnectPage.PATH -> new ConnectPage(browsers, family.tiles()).answer(asked, at);
+      case AccountPage.PATH -> new AccountPage(browsers).answer(asked, at);
       default -> forms.answer(asked);
     };
   }
@@ -279,22 +287,11 @@ final class Gate {
     if (url.isEmpty()) {
       return Pages.of(asked).leads(404, Guard.APPS, "absent");
     }
-    if (app.orElseThrow().place().allowed().isEmpty()) {
-      // Nobody is asked about a public site.
+    if (!at.asksLogin(app.orElseThrow().place())) {
+      // The proxy asks nothing about that site.
       browsers.visitor(asked).ifPresent(people::openedApp);
     }
     return Answer.to(url.get() + local(asked.field("path")));
-  }
-
-  private Answer apps(Asked asked, Origin at) {
-    Optional<Visitor> who = browsers.visitor(asked);
-    Map<String, String> links = new LinkedHashMap<>();
-    at.places().apps().values().stream()
-        .filter(app -> at.urlOf(app).isPresent())
-        .map(Places.App::place)
-        .filter(site -> site.allowed().isEmpty() || who.filter(site::admits).isPresent())
-        .forEach(site -> links.put(opening(site.id(), "/"), site.title()));
-    return Pages.of(asked).apps(links, who.map(Visitor::login));
   }
 
   private Answer enter(Asked asked, Places places) {

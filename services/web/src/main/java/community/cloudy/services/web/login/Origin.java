@@ -1,8 +1,11 @@
 package community.cloudy.services.web.login;
 
+import community.cloudy.services.spi.People.Visitor;
 import community.cloudy.services.web.caddy.Guard;
 import community.cloudy.services.web.caddy.Home;
 import community.cloudy.services.web.caddy.HomeNetwork;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -77,6 +80,22 @@ record Origin(Places places, String host, String homePort) {
     return isHome()
         && app.site().at().host().equals(host)
         && places.home().filter(it -> it.direct().contains(app.place().id())).isPresent();
+  }
+
+  /** Tells whether the node's login stands before a site, for this visitor. */
+  boolean asksLogin(Place site) {
+    return site.allowed().isPresent()
+        && !(isHome() && places.home().filter(it -> it.ownLogin().contains(site.id())).isPresent());
+  }
+
+  /** Returns, at a login, the sites that are shown to somebody, by title. */
+  List<Places.App> appsOf(Optional<Visitor> who) {
+    return places.apps().values().stream()
+        .filter(app -> urlOf(app).isPresent())
+        .filter(
+            app -> app.place().allowed().isEmpty() || who.filter(app.place()::admits).isPresent())
+        .sorted(Comparator.comparing(app -> app.place().title(), String.CASE_INSENSITIVE_ORDER))
+        .toList();
   }
 
   private Optional<String> homeUrl(String id) {

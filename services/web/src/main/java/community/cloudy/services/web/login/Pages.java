@@ -43,7 +43,7 @@ public record Pages(ResourceBundle words) {
 
   private static final String CODE =
 """
-<label>%s<input name="otp" required autofocus inputmode="numeric" autocomplete="one-time-code"></label>
+<label>%s<input name="otp" required autofocus autocapitalize="none" spellcheck="false" autocomplete="one-time-code"></label>
 <button>%s</button>
 </form>
 """;
@@ -95,15 +95,6 @@ public record Pages(ResourceBundle words) {
       <script>%s</script>
       """;
 
-  private static final String LOGOUT =
-      """
-      <p>%s</p>
-      <form method="post" action="/.cloudy/logout">
-      <input type="hidden" name="form" value="%s">
-      <button>%s</button>
-      </form>
-      """;
-
   /** Returns those in the language that a browser prefers of ours. */
   public static Pages of(Asked asked) {
     String accepted = asked.header("Accept-Language");
@@ -120,13 +111,13 @@ public record Pages(ResourceBundle words) {
   }
 
   /** Returns a text in HTML, with {@code values}, which anybody may have written, in it. */
-  private String text(String name, Object... values) {
+  String text(String name, Object... values) {
     return words
         .getString(name)
         .formatted(Arrays.stream(values).map(v -> escaped(String.valueOf(v))).toArray());
   }
 
-  private Answer page(int status, String title, String content) {
+  Answer page(int status, String title, String content) {
     String html = FRAME.formatted(words.getLocale().getLanguage(), title, content);
     return Answer.text(status, "text/html", html).with("Vary", "Accept-Language");
   }
@@ -138,10 +129,17 @@ public record Pages(ResourceBundle words) {
    * @param token proves that the form came from here
    * @param ticket stands for the password, once that was right
    * @param challenge for a passkey, if anybody has one
+   * @param remember whether the device is to be remembered; empty if none can be
    */
-  record Form(String to, String token, String ticket, Optional<String> challenge) {
+  record Form(
+      String to,
+      String token,
+      String ticket,
+      Optional<String> challenge,
+      Optional<Boolean> remember) {
     private String begin() {
-      return HIDDEN.formatted(escaped(to), escaped(token), escaped(ticket));
+      return HIDDEN.formatted(escaped(to), escaped(token), escaped(ticket))
+          + (!ticket.isEmpty() && remember.orElse(false) ? hidden("remember", "on") : "");
     }
   }
 
@@ -184,12 +182,16 @@ public record Pages(ResourceBundle words) {
             text("login.name"),
             escaped(login),
             text("login.password"),
-            SHOW.formatted(text("login.show")),
+            SHOW.formatted(text("login.show"))
+                + form.remember().map(it -> checkbox("login.remember", "remember", it)).orElse(""),
             text("login.send"),
             passkey(form),
             URLEncoder.encode(form.to(), StandardCharsets.UTF_8),
             text("invited"));
-    return page(problem.isEmpty() ? 200 : 403, text("login.send"), content);
+    return page(
+        problem.isEmpty() ? 200 : 403,
+        text("login.send"),
+        content + "<p>" + link("/.cloudy/forgot", "forgot.title") + "</p>\n");
   }
 
   private String wrong(String name, String problem, Object... values) {
@@ -199,11 +201,19 @@ public record Pages(ResourceBundle words) {
   }
 
   /** Returns the form of who was invited, like that of the login. */
-  Answer invited(String node, String to, String form, String code, String login, String problem) {
+  Answer invited(
+      String node,
+      String to,
+      String form,
+      String code,
+      String login,
+      boolean isReset,
+      String problem) {
+    String kind = isReset ? "reset" : "invited";
     boolean isOfLogin = List.of("late", "unavailable").contains(problem);
     String content =
         INVITED.formatted(
-            text("invited.lead", node),
+            text(kind + ".lead", node),
             wrong((isOfLogin ? "login." : "invited.") + problem, problem),
             escaped(to),
             escaped(form),
@@ -212,19 +222,16 @@ public record Pages(ResourceBundle words) {
             text("login.name"),
             escaped(login),
             text("invited.chooses"),
-            SHOW.formatted(text("login.show")),
-            text("invited.send"));
-    return page(problem.isEmpty() ? 200 : 403, text("invited.send"), content);
+            SHOW.formatted(text("login.show")) + (isReset ? hidden("reset", "yes") : ""),
+            text(kind + ".send"));
+    return page(problem.isEmpty() ? 200 : 403, text(kind + ".send"), content);
   }
 
   /** Returns a form that sends itself; without scripts people press its button. */
   public Answer sends(String to, Map<String, String> fields) {
     String inputs =
         fields.entrySet().stream()
-            .map(
-                field ->
-                    "<input type=\"hidden\" name=\"%s\" value=\"%s\">\n"
-                        .formatted(escaped(field.getKey()), escaped(field.getValue())))
+            .map(field -> hidden(field.getKey(), field.getValue()))
             .collect(Collectors.joining());
     String content = SENDING.formatted(escaped(to), inputs, text("back.link"), SEND);
     return page(200, text("back.title"), content);
@@ -243,11 +250,18 @@ public record Pages(ResourceBundle words) {
   }
 
   /** Returns the form that logs people out. */
-  Answer logout(String node, String form) {
+  Answer logout(String node, String form, boolean isOwnNode) {
     return page(
         200,
         text("logout.send"),
-        LOGOUT.formatted(text("logout.all", node), escaped(form), text("logout.send")));
+        "<p>"
+            + text("logout.all", node)
+            + "</p>\n"
+            + form(
+                "/.cloudy/logout",
+                form,
+                isOwnNode ? checkbox("logout.everywhere", "everywhere", false) : "",
+                "logout.send"));
   }
 
   /** Returns a page that says something. */
@@ -268,24 +282,45 @@ public record Pages(ResourceBundle words) {
         content.formatted(text(name, values), escaped(link), text(name + ".link")));
   }
 
-  /** Returns the list of somebody's apps, from their titles by link. */
-  Answer apps(Map<String, String> links, Optional<String> login) {
-    StringBuilder content = new StringBuilder("<ul class=\"apps\">\n");
-    links.forEach(
-        (link, title) ->
-            content.append("<li>" + BUTTON.formatted(escaped(link), escaped(title)) + "</li>\n"));
-    content.append("</ul>\n");
-    if (login.isEmpty()) {
-      content.append("<p>" + text("apps.anonymous") + "</p>\n");
-      content.append("<p>" + BUTTON.formatted("/.cloudy/login", text("login.send")) + "</p>\n");
-    } else {
-      content.append(links.isEmpty() ? "<p>" + text("apps.none") + "</p>\n" : "");
-      content.append(
-          "<p>%s <a href=\"/.cloudy/logout\">%s</a></p>\n"
-              .formatted(text("apps.as", login.get()), text("logout.send")));
-    }
-    content.append("<p><a href=\"/?all\">" + text("apps.more") + "</a></p>\n");
-    return page(200, text("apps.title"), content.toString());
+  String paragraph(String name) {
+    return "<p>" + text(name) + "</p>\n";
+  }
+
+  String heading(String name) {
+    return "<h2>" + text(name) + "</h2>\n";
+  }
+
+  String link(String url, String name) {
+    return "<a href=\"%s\">%s</a>".formatted(escaped(url), text(name));
+  }
+
+  static String button(String url, String html) {
+    return BUTTON.formatted(escaped(url), html);
+  }
+
+  /** Returns the text of that name as an error; nothing for an empty name. */
+  String problem(String name) {
+    return wrong(name, name);
+  }
+
+  static String hidden(String name, String value) {
+    return "<input type=\"hidden\" name=\"%s\" value=\"%s\">\n"
+        .formatted(escaped(name), escaped(value));
+  }
+
+  String input(String label, String name, String value, String attributes) {
+    return "<label>%s<input name=\"%s\" value=\"%s\" %s></label>\n"
+        .formatted(text(label), name, escaped(value), attributes);
+  }
+
+  private String checkbox(String label, String name, boolean isTicked) {
+    return "<label class=\"tick\"><input type=\"checkbox\" name=\"%s\"%s>%s</label>\n"
+        .formatted(name, isTicked ? " checked" : "", text(label));
+  }
+
+  String form(String action, String token, String fields, String button) {
+    return "<form method=\"post\" action=\"%s\">\n%s%s<button>%s</button>\n</form>\n"
+        .formatted(action, hidden("form", token), fields, text(button));
   }
 
   /** Returns the style sheet or script at a path. */

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
  * @param port for HTTPS
  * @param apps this node's sites, by id
  * @param home what is served without HTTPS
+ * @param dashboard its URL by name, if it has one
  */
 public record Places(
     Map<String, Place> sites,
@@ -33,13 +34,14 @@ public record Places(
     int port,
     Map<String, App> apps,
     Optional<Home> home,
-    int httpPort) {
+    int httpPort,
+    Optional<String> dashboard) {
   /** A site of this node, and the place that people are told. */
   public record App(Site site, Place place) {}
 
   /** Makes those of a login that has only names. */
   public Places(Map<String, Place> sites, Set<String> bases, Set<String> outside, int port) {
-    this(sites, bases, outside, port, Map.of(), Optional.empty(), 80);
+    this(sites, bases, outside, port, Map.of(), Optional.empty(), 80, Optional.empty());
   }
 
   /** Copies the collections. */
@@ -99,7 +101,16 @@ public record Places(
                     host,
                     Objects.requireNonNull(apps.get(id)).place().at(host, first, outside.login())));
     return new Places(
-        places, bases, outside.names(), door.httpsPort(), apps, door.home(), door.httpPort());
+        places,
+        bases,
+        outside.names(),
+        door.httpsPort(),
+        apps,
+        door.home(),
+        door.httpPort(),
+        door.dashboard()
+            .filter(any -> door.first().isSecure())
+            .map(any -> door.first().url("", door.httpPort(), door.httpsPort())));
   }
 
   Optional<App> app(String id) {
@@ -123,7 +134,7 @@ public record Places(
                                 Optional.of(login),
                                 who,
                                 Optional.empty()))));
-    return new Places(all, bases, outside, port, apps, home, httpPort);
+    return new Places(all, bases, outside, port, apps, home, httpPort, dashboard);
   }
 
   /** Returns what stands at a name. */

@@ -11,5 +11,7 @@ button.addEventListener('click', async () => {
   const parts = ['clientDataJSON', 'authenticatorData', 'signature'].map((name) => [name, text(key.response[name])]);
   const answer = { id: key.id, rawId: key.id, type: key.type, response: Object.fromEntries(parts), clientExtensionResults: {} };
   button.form.passkey.value = JSON.stringify(answer);
+  const remember = document.querySelector('[name=remember]:checked');
+  if (remember) button.form.append(remember);
   button.form.submit();
 });

@@ -3,6 +3,7 @@ package community.cloudy.services.web.login;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import community.cloudy.gossip.discovery.ServiceEndpoint;
+import community.cloudy.services.spi.AppTiles;
 import community.cloudy.services.spi.People;
 import community.cloudy.services.spi.settings.PersonName;
 import community.cloudy.services.spi.web.Listener;
@@ -53,7 +54,13 @@ final class GateTest {
   private final Random random = new Random(1);
   private final Seal seal = new Seal(new byte[32], random);
   private final Gate gate =
-      new Gate(people, random, () -> Instant.EPOCH, seal, (asked, places) -> Answer.to("openid"));
+      new Gate(
+          people,
+          random,
+          () -> Instant.EPOCH,
+          seal,
+          (asked, places) -> Answer.to("openid"),
+          new FamilyPage("attic", id -> new AppTiles.Tile(Optional.empty(), true, true)));
 
   /** Two people, whose names are also their sessions and device passwords. */
   private record Household(List<String> visits) implements People {
@@ -104,8 +111,9 @@ final class GateTest {
         Set.of("outside"),
         443,
         apps,
-        Optional.of(new Home(network, ports, Map.of(), List.of(), "", Set.of("shop"))),
-        80);
+        Optional.of(new Home(network, ports, Map.of(), List.of(), "", Set.of("shop"), Set.of())),
+        80,
+        Optional.empty());
   }
 
   private Answer get(String url, String... headers) throws IOException {
@@ -259,6 +267,11 @@ final class GateTest {
             get(HOME + "/.cloudy/enter?site=wiki", LOGIN, cookie(openAtHome("wiki", "maria")))
                 .status())
         .isEqualTo(404);
+  }
+
+  @Test
+  void aTileOffersNoSingleSignOnAtAnAddress() throws Exception {
+    assertThat(get(HOME + Guard.APPS, LOGIN).content()).contains("shop<small>Separate account");
   }
 
   @Test
