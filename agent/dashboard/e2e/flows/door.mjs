@@ -265,10 +265,12 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
       await page.getByRole('button').click();
       await page.getByText('signed out').waitFor();
       await page.goto(shop);
-      const opened = page.waitForResponse((it) => it.url() === `${shop}/` && it.ok());
       await enter(page, who);
-      await opened;
-      await page.goto(shop);
+      await page.waitForFunction(
+        () =>
+          location.host.startsWith('shop.') &&
+          performance.getEntriesByType('navigation')[0].responseStatus === 200,
+      );
       assert.deepEqual(
         await page.evaluate(() => [document.cookie, localStorage.getItem('token')]),
         kept,

@@ -22,7 +22,7 @@ final class RememberedDevices {
   private static final Logger log = LoggerFactory.getLogger(RememberedDevices.class);
   private static final int PER_PERSON = 20;
   private static final int TOTAL = 1000;
-  private static final int NAME = 9;
+  private static final int NAME = 10;
 
   private final LineFile file;
   private final InstantSource clock;

@@ -37,7 +37,8 @@ public final class Sessions implements AutoCloseable {
   /** For how long after its login a device is remembered. */
   public static final Duration REMEMBERED = Duration.ofDays(90);
 
-  static final String HEADER = "Cloudy: sha256:login:display:role:means:from:opened:used:groups";
+  static final String HEADER =
+      "Cloudy: sha256:login:display:role:means:from:opened:used:groups:browser";
 
   private final LineFile file;
   private final RememberedDevices remembered;
@@ -80,7 +81,7 @@ public final class Sessions implements AutoCloseable {
   public static Sessions open(
       Path path, Limits limits, InstantSource clock, InstantSource running, SecureRandom random) {
 
-    LineFile file = new LineFile(path, Message.of("part-sessions"), HEADER, 8, 1);
+    LineFile file = new LineFile(path, Message.of("part-sessions"), HEADER, 8, 2);
     Sessions sessions =
         new Sessions(
             file,
@@ -116,10 +117,11 @@ public final class Sessions implements AutoCloseable {
     Person person = new Person(fields.get(1), fields.get(2), file.role(fields.get(3)), means);
     return new Session(
         person,
-        fields.stream().skip(8).flatMap(String::lines).collect(Collectors.toSet()),
+        fields.stream().skip(8).limit(1).flatMap(String::lines).collect(Collectors.toSet()),
         fields.get(5),
         file.time(fields.get(6)),
-        file.time(fields.get(7)));
+        file.time(fields.get(7)),
+        fields.size() > 9 ? fields.get(9) : "");
   }
 
   /** Returns by how many seconds the clock is ahead of the one that nobody sets. */
@@ -155,7 +157,8 @@ public final class Sessions implements AutoCloseable {
         session.from(),
         LineFile.text(session.opened()),
         LineFile.text(session.used()),
-        String.join("\n", session.units()));
+        String.join("\n", session.units()),
+        session.browser());
   }
 
   /**
@@ -192,9 +195,15 @@ public final class Sessions implements AutoCloseable {
    * @param from where they logged in from, as the caller of {@link #open} said
    * @param opened when
    * @param used when last
+   * @param browser its User-Agent without version numbers; empty if unknown
    */
   public record Session(
-      Person person, Set<String> units, String from, Instant opened, Instant used) {
+      Person person, Set<String> units, String from, Instant opened, Instant used, String browser) {
+    /** Makes one of an unknown browser. */
+    public Session(Person person, Set<String> units, String from, Instant opened, Instant used) {
+      this(person, units, from, opened, used, "");
+    }
+
     /** Copies the set. */
     public Session {
       units = Set.copyOf(units);
@@ -202,12 +211,26 @@ public final class Sessions implements AutoCloseable {
 
     private Session later(long seconds) {
       return new Session(
-          person, units, from, opened.plusSeconds(seconds), used.plusSeconds(seconds));
+          person, units, from, opened.plusSeconds(seconds), used.plusSeconds(seconds), browser);
     }
 
     private Session notAfter(Instant now) {
       return new Session(
-          person, units, from, opened.isAfter(now) ? now : opened, used.isAfter(now) ? now : used);
+          person,
+          units,
+          from,
+          opened.isAfter(now) ? now : opened,
+          used.isAfter(now) ? now : used,
+          browser);
+    }
+
+    /**
+     * A browser has several addresses, such as IPv4, IPv6 and a VPN's, and no cookie that all hosts
+     * get.
+     */
+    private boolean mayShareDevice(Session other) {
+      return person.login().equals(other.person.login())
+          && (from.equals(other.from) || (!browser.isEmpty() && browser.equals(other.browser)));
     }
   }
 
@@ -265,7 +288,9 @@ public final class Sessions implements AutoCloseable {
     return Optional.ofNullable(
             sessions.computeIfPresent(
                 key(id),
-                (k, old) -> new Session(old.person(), old.units(), old.from(), old.opened(), now)))
+                (k, old) ->
+                    new Session(
+                        old.person(), old.units(), old.from(), old.opened(), now, old.browser())))
         .map(session -> session.later(ahead()));
   }
 
@@ -347,25 +372,21 @@ public final class Sessions implements AutoCloseable {
     return close(session -> session.person().login().equals(login));
   }
 
-  /** Ends a session, and the same person's others that were opened from the same address. */
-  public void closeDevice(Secret id) {
-    findForApps(id).ifPresent(own -> closeDevice(id, own.from()));
+  /** Notes which browser has a session, for {@link #closeDevice}. */
+  public synchronized void setBrowser(Secret id, String userAgent) {
+    String browser = Printable.cut(userAgent.replaceAll("[^A-Za-z]", ""), 200);
+    sessions.computeIfPresent(
+        key(id),
+        (k, old) ->
+            new Session(old.person(), old.units(), old.from(), old.opened(), old.used(), browser));
   }
 
   /**
-   * Ends the same, and those from the address that the device has {@code now}; returns how many.
+   * Ends a session, and the same person's others from the same address or kind of browser; returns
+   * how many.
    */
-  public int closeDevice(Secret id, String now) {
-    String ownKey = key(id);
-    return findForApps(id)
-        .map(
-            own ->
-                end(
-                    (key, it) ->
-                        key.equals(ownKey)
-                            || (it.person().login().equals(own.person().login())
-                                && (it.from().equals(own.from()) || it.from().equals(now)))))
-        .orElse(0);
+  public int closeDevice(Secret id) {
+    return findForApps(id).map(own -> close(own::mayShareDevice)).orElse(0);
   }
 
   /** Ends the other sessions of whose that is. */

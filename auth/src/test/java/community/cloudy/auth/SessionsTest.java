@@ -93,6 +93,22 @@ final class SessionsTest {
   }
 
   @Test
+  void aBrowserIsSignedOutAtItsOtherAddressesAlsoAfterItsUpdateAndARestart() {
+    Secret ipv4 = sessions.open(MARIA, "10.1.2.3").id();
+    Secret ipv6 = sessions.open(MARIA, "fd00::3").id();
+    Secret phone = sessions.open(MARIA, "fd00::4").id();
+    sessions.setBrowser(ipv4, "Chrome/141.0 Safari");
+    sessions.setBrowser(ipv6, "Chrome/140.0 Safari");
+    sessions.setBrowser(phone, "Chrome/141.0 Mobile Safari");
+    sessions.close();
+    sessions = open(clock);
+
+    sessions.closeDevice(ipv4);
+
+    assertThat(List.of(ipv4, ipv6, phone)).filteredOn(sessions::isOpen).containsExactly(phone);
+  }
+
+  @Test
   void leavingADeviceEndsOnlyThatPersonsSessionsThere() {
     Opened apps = sessions.open(MARIA, "10.1.2.3");
     Opened dashboard = sessions.open(MARIA, "10.1.2.3");
@@ -186,7 +202,7 @@ final class SessionsTest {
     open();
     assertThat(sessions.find(id).orElseThrow().units()).isEqualTo(groups);
 
-    Files.writeString(folder.resolve("sessions"), file.replaceAll("(?m)^([^#].*):[^:]*$", "$1"));
+    Files.writeString(folder.resolve("sessions"), file.replaceAll("(?m)^([^#].*):[^:]*:$", "$1"));
     open();
     assertThat(sessions.find(id).orElseThrow().units()).isEmpty();
   }

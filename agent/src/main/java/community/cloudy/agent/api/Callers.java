@@ -20,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -81,8 +82,10 @@ final class Callers {
         person.flatMap(known -> id),
         origin.veiled(),
         secure,
-        Request.getServerName(request).toLowerCase(Locale.ROOT),
-        id);
+        new Caller.Browser(
+            Request.getServerName(request).toLowerCase(Locale.ROOT),
+            Objects.requireNonNullElse(request.getHeaders().get(HttpHeader.USER_AGENT), ""),
+            id));
   }
 
   /**

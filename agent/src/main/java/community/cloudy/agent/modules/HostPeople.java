@@ -305,11 +305,6 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
   }
 
   @Override
-  public void leaveDevice(String session, String from) {
-    people.sessions().closeDevice(Secret.of(session), from);
-  }
-
-  @Override
   public Optional<SelfService> selfService() {
     return Optional.of(new HostSelfService(people));
   }

@@ -19,6 +19,11 @@ import java.util.stream.Stream;
 /** Lets a module's pages change their visitor's own account, with the API's audit entries. */
 record HostSelfService(People people) implements SelfService {
   @Override
+  public void setBrowser(String session, String userAgent) {
+    people.sessions().setBrowser(Secret.of(session), userAgent);
+  }
+
+  @Override
   public void remember(String session, String device) {
     people.sessions().remember(Secret.of(session), device);
   }

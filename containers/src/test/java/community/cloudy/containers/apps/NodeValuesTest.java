@@ -115,6 +115,24 @@ public final class NodeValuesTest {
         .containsEntry("CLOUDY_URL", "https://pad.attic");
   }
 
+  private String urlsWith(String... aliases) {
+    var home =
+        new FrontDoor.HomePort(
+            "http://10.1.2.3:7500", new InetSocketAddress(7500), List.of(aliases));
+    return supply(new Door(false, false, Optional.of(home)), "pad", Map.of()).get("CLOUDY_URLS");
+  }
+
+  @Test
+  void anAppLearnsOfAVpnAndIsNotRestartedWhenThatGoesDown() {
+    files.put("compose.yaml", (COMPOSE + "x-urls: ${CLOUDY_URLS}\n").getBytes(UTF_8));
+    String before = urlsWith();
+    String withVpn = urlsWith("http://100.64.0.5:7500");
+
+    assertThat(withVpn).isEqualTo(before + ",http://100.64.0.5:7500");
+    assertThat(urlsWith()).isEqualTo(withVpn);
+    assertThat(urlsWith("http://100.64.0.6:7500")).doesNotContain("100.64.0.5");
+  }
+
   @Test
   void theOwnersValueWinsAlsoAfterAnUpdate() {
     files.put(".env", "\ufeffCLOUDY_URL=https://pad.example.org\r\n".getBytes(UTF_8));

@@ -14,8 +14,6 @@ import java.util.Optional;
  * @param session what their session is known by, if it is a session that proved it
  * @param veiled whether a proxy that is not trusted stands between, so that the address is its own
  * @param secure whether their browser speaks TLS to somebody before us
- * @param host by which they have called, without a port; may be empty
- * @param shown the session in their cookie, also one that is only remembered for apps
  */
 public record Caller(
     Optional<Person> person,
@@ -23,8 +21,15 @@ public record Caller(
     Optional<Secret> session,
     boolean veiled,
     boolean secure,
-    String host,
-    Optional<Secret> shown) {
+    Browser browser) {
+  /**
+   * What a request says of its client.
+   *
+   * @param host by which it has called, without a port; may be empty
+   * @param cookie the session in its cookie, also one that is only remembered for apps
+   */
+  public record Browser(String host, String userAgent, Optional<Secret> cookie) {}
+
   /** The cookie of a session, by the name that all nodes have. */
   public static final String COOKIE = "cloudy_session";
 
@@ -38,7 +43,7 @@ public record Caller(
       Optional<Secret> session,
       boolean veiled,
       boolean secure) {
-    this(person, address, session, veiled, secure, "", session);
+    this(person, address, session, veiled, secure, new Browser("", "", session));
   }
 
   public Caller(Optional<Person> person, Optional<InetAddress> address, Optional<Secret> session) {
@@ -53,8 +58,7 @@ public record Caller(
         session,
         veiled,
         secure,
-        host,
-        shown);
+        browser);
   }
 
   /** Tells whether they make this request as a tenant, and so see only their own stacks. */

@@ -72,7 +72,8 @@ final class LoginEndpoint {
 
   record Logout(
       @Doc("Ends every session of the caller, not this one alone.") boolean everywhere,
-      @Doc("Also ends the caller's other sessions from this address, such as those for apps.")
+      @Doc(
+              "Also ends the caller's other sessions from this address or kind of browser, such as those for apps.")
           boolean device) {}
 
   record PersonJson(
@@ -201,7 +202,9 @@ final class LoginEndpoint {
       Sessions.Opened opened =
           people
               .sessions()
-              .openAfter(caller.shown(), accepted.person(), accepted.units(), caller.from());
+              .openAfter(
+                  caller.browser().cookie(), accepted.person(), accepted.units(), caller.from());
+      people.sessions().setBrowser(opened.id(), caller.browser().userAgent());
       return Reply.json(json(accepted.person(), Optional.of(opened.csrf())))
           .with(
               "Set-Cookie",
@@ -254,7 +257,7 @@ final class LoginEndpoint {
     if (asked.everywhere()) {
       ended = sessions.closeAll(caller.known().login());
     } else if (asked.device()) {
-      ended = caller.session().map(id -> sessions.closeDevice(id, caller.from())).orElse(0);
+      ended = caller.session().map(sessions::closeDevice).orElse(0);
     } else {
       ended = (int) caller.session().stream().filter(sessions::close).count();
     }

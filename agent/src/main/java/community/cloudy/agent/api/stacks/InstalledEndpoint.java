@@ -252,7 +252,8 @@ public final class InstalledEndpoint {
         .address()
         .flatMap(
             from ->
-                door.homeLink(id, caller.session().map(Secret::revealText), from, caller.host()));
+                door.homeLink(
+                    id, caller.session().map(Secret::revealText), from, caller.browser().host()));
   }
 
   /** Returns the ids under which its services are announced, or would be. */

@@ -278,14 +278,9 @@ public interface People {
   /** Ends a session, if it has not ended. */
   default void leave(String session) {}
 
-  /** Also ends the same person's other sessions from the same address. */
+  /** Also ends the same person's other sessions from the same address or kind of browser. */
   default void leaveDevice(String session) {
     leave(session);
-  }
-
-  /** Also ends those from the address that the device has now. */
-  default void leaveDevice(String session, String from) {
-    leaveDevice(session);
   }
 
   /** Returns what people can do to their own accounts; empty for another node's. */

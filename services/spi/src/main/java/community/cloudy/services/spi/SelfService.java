@@ -7,6 +7,9 @@ import java.util.Optional;
 
 /** What people do to their own accounts, by their session. Thread-safe; changes block. */
 public interface SelfService {
+  /** Notes which browser has a session, for {@link People#leaveDevice}. */
+  void setBrowser(String session, String userAgent);
+
   /** Keeps a session for apps, but not for the API, until it is revoked or expires. */
   void remember(String session, String device);
 

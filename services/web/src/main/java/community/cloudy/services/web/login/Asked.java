@@ -81,7 +81,7 @@ public record Asked(Exchange exchange, Map<String, String> fields) {
   }
 
   /** Returns the address of the browser, which the door tells, spelled as the dashboard does. */
-  public String from() {
+  String from() {
     String told = header("X-Forwarded-For").strip();
     try {
       return Hosts.address(told).getHostAddress();

@@ -39,6 +39,7 @@ record Browsers(People people, Cookies cookies, RandomGenerator random, Semaphor
 
   /** Returns the answer that gives the browser a session. */
   Answer signIn(Asked asked, String session, Answer answer) {
+    people.selfService().ifPresent(it -> it.setBrowser(session, asked.header("User-Agent")));
     if (asked.isPost() && !asked.field("remember").isEmpty()) {
       people.selfService().ifPresent(it -> it.remember(session, name(asked)));
     }

@@ -171,7 +171,7 @@ final class Forms {
           .ifPresent(it -> it.leaveEverywhere(browsers.session(asked).orElseThrow()));
     }
     // The cookies of the node's other hosts can be neither read nor deleted from here.
-    browsers.session(asked).ifPresent(it -> people.leaveDevice(it, asked.from()));
+    browsers.session(asked).ifPresent(people::leaveDevice);
     return Cookies.setPlain(
         asked,
         Pages.of(asked).leads(200, "/.cloudy/login", "out"),

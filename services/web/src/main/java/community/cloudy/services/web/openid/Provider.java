@@ -408,7 +408,7 @@ public final class Provider {
     if (visitor.isPresent() && !isTheirs) {
       return Answer.to("/.cloudy/logout");
     }
-    session.ifPresent(it -> people.leaveDevice(it, asked.from()));
+    session.ifPresent(people::leaveDevice);
     String name = hint.map(id -> id.path("aud").asText()).orElse(asked.field("client_id"));
     String to = asked.field("post_logout_redirect_uri");
     String state = asked.field("state");
