@@ -4,7 +4,7 @@ import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.Protocol;
 import community.cloudy.containers.engine.PublishedPort;
-import community.cloudy.gossip.discovery.HostNetwork;
+import community.cloudy.services.spi.HostNetwork;
 import community.cloudy.gossip.serf.HostAddress;
 import community.cloudy.settings.Hosts;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package community.cloudy.agent.modules;
 
-import community.cloudy.gossip.discovery.HostNetwork;
+import community.cloudy.services.spi.HostNetwork;
 import community.cloudy.services.spi.ModuleContext;
 import java.util.List;
 import java.util.Optional;

@@ -40,7 +40,7 @@ public interface ModuleContext {
 
   /**
    * Calls {@code listener} within seconds after {@link
-   * community.cloudy.gossip.discovery.HostNetwork} has changed; it must be quick.
+   * community.cloudy.services.spi.HostNetwork} has changed; it must be quick.
    *
    * @return ends the calls
    */

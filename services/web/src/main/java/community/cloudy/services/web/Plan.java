@@ -3,7 +3,7 @@ package community.cloudy.services.web;
 import community.cloudy.base.Message;
 import community.cloudy.containers.access.AccessStore;
 import community.cloudy.containers.activation.ContainerService;
-import community.cloudy.gossip.discovery.HostNetwork;
+import community.cloudy.services.spi.HostNetwork;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.services.spi.Labels;
 import community.cloudy.services.spi.ModuleContext;

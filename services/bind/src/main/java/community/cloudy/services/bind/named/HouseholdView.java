@@ -1,6 +1,6 @@
 package community.cloudy.services.bind.named;
 
-import community.cloudy.gossip.discovery.HostNetwork;
+import community.cloudy.services.spi.HostNetwork;
 import community.cloudy.gossip.serf.HostAddress;
 import community.cloudy.services.bind.settings.BindSettings;
 import community.cloudy.services.spi.Catalogue;

@@ -1,6 +1,6 @@
 package community.cloudy.services.web.caddy;
 
-import community.cloudy.gossip.discovery.HostNetwork;
+import community.cloudy.services.spi.HostNetwork;
 import community.cloudy.gossip.serf.HostAddress;
 import community.cloudy.services.web.settings.DomainName;
 import community.cloudy.services.web.settings.HomeSettings;

@@ -2,7 +2,7 @@ package community.cloudy.services.web.caddy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import community.cloudy.gossip.discovery.HostNetwork;
+import community.cloudy.services.spi.HostNetwork;
 import community.cloudy.gossip.serf.HostAddress;
 import community.cloudy.gossip.serf.HostAddress.Use;
 import community.cloudy.services.web.settings.DomainName;

@@ -1,4 +1,4 @@
-package community.cloudy.gossip.discovery;
+package community.cloudy.services.spi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

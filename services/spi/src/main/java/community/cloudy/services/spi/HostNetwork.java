@@ -1,4 +1,4 @@
-package community.cloudy.gossip.discovery;
+package community.cloudy.services.spi;
 
 import community.cloudy.gossip.serf.HostAddress;
 import community.cloudy.settings.Network;
