@@ -69,7 +69,7 @@ final class HostsTest {
     "10.1.2.3/32, 10.1.2.3",
     "fd00::5/8, fd00::/8",
     "::1, ::1",
-    "2001:db8:0:0:1::5/80, 2001:db8::1:0:0:0/80",
+    "2001:db8:0:0:1::5/80, 2001:db8:0:0:1::/80",
   })
   void networksAreReadByAnyOfTheirAddresses(String text, String network) {
     assertThat(Network.parse(text)).hasToString(network);
