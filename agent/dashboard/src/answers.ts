@@ -1475,6 +1475,23 @@ export interface StackFiles {
   files: StackFile[];
 }
 
+export interface StackPortEntry {
+  /** The node's, such as 2222 or 5353/udp; host for a container on the host's network. */
+  port: string;
+  service: string;
+  container_port: string;
+  /** The network reaches it if open (a public stack), exception (an admin's) or exposed (neither). It does not if closed (a private stack) or loopback (by its files). */
+  state: 'open' | 'closed' | 'loopback' | 'exception' | 'exposed';
+}
+
+export interface StackPortList {
+  /** Whether any of its sites asks for a login. */
+  restricted: boolean;
+  /** Whether its containers have yet to be recreated with the ports that they should have. */
+  pending: boolean;
+  ports: StackPortEntry[];
+}
+
 export interface StackService {
   name: string;
   state: 'ok' | 'starting' | 'done' | 'failing' | 'absent';

@@ -5,6 +5,7 @@ export const tasks = texts<Record<string, string>>(
   {
     'app.carry': 'Copy # to the stick',
     'stack.move': 'Move #',
+    'stack.ports': 'Change the ports of #',
     'stack.hand-over': 'Move # to another node',
     'standin.open': 'Open # for writing',
     'standin.keep': 'Keep # for good',
@@ -59,6 +60,7 @@ export const tasks = texts<Record<string, string>>(
   {
     'app.carry': 'Copiar # al llapis',
     'stack.move': 'Moure #',
+    'stack.ports': 'Canviar els ports de #',
     'stack.hand-over': 'Traslladar # a un altre node',
     'standin.open': 'Obrir # per escriure-hi',
     'standin.keep': 'Quedar-se #',
@@ -113,6 +115,7 @@ export const tasks = texts<Record<string, string>>(
   {
     'app.carry': 'Copiar # a la memoria',
     'stack.move': 'Mover #',
+    'stack.ports': 'Cambiar los puertos de #',
     'stack.hand-over': 'Trasladar # a otro nodo',
     'standin.open': 'Abrir # para escribir',
     'standin.keep': 'Quedarse con #',

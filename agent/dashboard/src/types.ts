@@ -79,6 +79,7 @@ export type {
   StackAsk,
   StackContainer,
   StackFile,
+  StackPortList,
   StackVersion,
   Token,
   Trial,

@@ -8,10 +8,11 @@ import { enable } from 'cloudy/pages/needs';
 import { username } from 'cloudy/plain';
 import { opens, useOpens } from 'cloudy/probe';
 import { useMay, usePerson } from 'cloudy/session';
-import type { Stack, UserInvited } from 'cloudy/types';
+import type { Stack, StackPortList, UserInvited } from 'cloudy/types';
 import { ask, Button, Card, Field, toast } from 'cloudy/ui';
 import { access } from './access.lang';
 import { Logins } from './logins';
+import { Ports } from './ports';
 
 const CHANGES = ofModule('web');
 
@@ -28,6 +29,7 @@ interface Site {
   stack?: string;
   around?: boolean;
   closed?: boolean;
+  own_login?: boolean;
   allow?: Rule;
 }
 
@@ -51,23 +53,28 @@ function Sites({ stack }: { stack: string }) {
         <Access key={site.id + JSON.stringify(site.allow)} site={site} show={show} />
       ))}
       {invited && <Invited invited={invited} />}
+      {sites.some((site) => site.allow) && (
+        <Ports stack={stack} beforeClosing={() => requireName(sites.find((site) => site.around))} />
+      )}
     </Card>
   );
 }
 
 /** Once its port is closed, the proxy is the only way in: by name, or on the home network. */
-async function requireName(site: Site) {
-  if (!site.around || (await opens(site.url))) return;
+async function requireName(site?: Site) {
+  if (!site?.around || (await opens(site.url))) return;
   if ((await get<{ home?: string }>('/v1/modules/web/certificate')).home) return;
   const t = access();
   if (!(await ask(t.atHome, t.atHomeHow, t.atHome))) throw t.lockedOut;
   await enable('web', { home: { enabled: true } });
 }
 
-/** A Compose file of the owner's is theirs to change. */
-async function closePort(stack: string) {
-  const base = path`/v1/stacks/${stack}`;
-  if ((await get<Stack>(base)).app) await begin('POST', `${base}/by-door`);
+/** Shows as a job how its containers are recreated, with their ports closed or open again. */
+async function followPorts(stack: string) {
+  const at = path`/v1/stacks/${stack}/ports`;
+  // A single container is no stack.
+  const ports = await get<StackPortList>(at).catch(() => undefined);
+  if (ports?.pending) await begin('POST', at);
 }
 
 function Reopen({ stack }: { stack: string }) {
@@ -81,23 +88,27 @@ function Reopen({ stack }: { stack: string }) {
   ) : null;
 }
 
-/** The port that leads around the door, and the button that closes it. */
-function Around({ site }: { site: Site }) {
-  const stack = site.stack!;
+/** For clients that cannot pass the box's login, such as a television. */
+function OwnLogin({ site }: { site: Site }) {
   const t = access();
-  const isApp = useLive<Stack>(path`/v1/stacks/${stack}`).value?.app !== undefined;
-  const operator = useMay('operator');
-  return (
-    <p class="remedy">
-      {t.around}{' '}
-      {!isApp
-        ? t.byHand
-        : operator && (
-            <Button onClick={() => requireName(site).then(() => closePort(stack))}>
-              {t.close}
-            </Button>
-          )}
-    </p>
+  const admin = useMay('admin');
+  const set = async (enabled: boolean) => {
+    if (enabled && !(await ask(t.ownLogin, t.ownLoginRisk, t.ownLoginOn))) return;
+    await call('PUT', path`/v1/modules/web/sites/${site.id}/own-login`, { enabled });
+    toast(t.saved);
+  };
+  return !admin && !site.own_login ? null : (
+    <details class="spaced" open={site.own_login}>
+      <summary>{t.ownLogin}</summary>
+      <p class={site.own_login ? 'remedy' : 'dim'}>
+        {site.own_login ? t.ownLoginIsOn(site.home ?? '') : t.ownLoginHint}
+      </p>
+      {admin && (
+        <Button onClick={() => set(!site.own_login)}>
+          {site.own_login ? t.ownLoginOff : t.ownLoginOn}
+        </Button>
+      )}
+    </details>
   );
 }
 
@@ -135,7 +146,7 @@ function Access({ site, show }: { site: Site; show: (invited: UserInvited) => vo
     if (!everybody && !site.allow) await requireName(site);
     await call('PUT', path`/v1/modules/web/sites/${site.id}/access`, { everybody, ...rule });
     toast(t.saved);
-    if (!everybody && !site.allow && site.around) await closePort(site.stack!);
+    await followPorts(site.stack!);
   };
   /** The friend gets an account whose password nobody knows, and chooses one by the link. */
   const inviteFriend = async () => {
@@ -183,7 +194,7 @@ function Access({ site, show }: { site: Site; show: (invited: UserInvited) => vo
           </details>
         </>
       )}
-      {who !== 'everybody' && site.around && <Around site={site} />}
+      {who !== 'everybody' && !site.allow && site.around && <p class="dim">{t.around}</p>}
       {!site.allow && !site.around && <Reopen stack={site.stack!} />}
       {admin && (
         <Button type="submit" disabled={mustWait} onClick={() => save()}>
@@ -200,6 +211,7 @@ function Access({ site, show }: { site: Site; show: (invited: UserInvited) => vo
           </Button>
         </div>
       )}
+      {site.allow && site.home && <OwnLogin site={site} />}
     </form>
   );
 }

@@ -102,6 +102,8 @@ export function pressFor(check: Check, again: () => Promise<void>): ComponentChi
           <Way to={['stacks', 'of', seen.stack!]} word={details} />
         </div>
       );
+    case 'private-port-open':
+      return <Way to={['stacks', 'of', seen.stack!]} word={details} />;
     case 'backup-sheet':
       return <Way to={['apps', 'backups']} word={recovery().sheet} />;
     case 'backups-due':

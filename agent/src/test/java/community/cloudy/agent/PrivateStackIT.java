@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.containers.Dockerd;
 import community.cloudy.gossip.serf.host.Namespaces;
 import community.cloudy.gossip.serf.host.Namespaces.Namespace;
@@ -92,6 +93,78 @@ final class PrivateStackIT {
     run("web allow photos --everybody");
     run("stack rm --data --no-backup photos");
     visitorsWaitUntilAnUpdateIsAcceptedOrRolledBack();
+  }
+
+  @Test
+  void everyPortOfAPrivateStackIsClosedOrAnExceptionOrReported() throws Exception {
+    startWithDoor();
+    addPeople();
+    Path file = site("web", "18080:80\", \"18443:443");
+    Files.writeString(
+        file,
+        Files.readString(file)
+            .replace("exec httpd", "httpd -p 443 -h /data; exec httpd")
+            .replace("labels: {", "labels: {cloudy.service.port: '80', "));
+    run("stack create photos -f " + file);
+    opensFor("photos", "joan", "maria", "stranger");
+    assertThat(openPorts()).containsExactly(18080, 18443);
+    await().atMost(SOON).until(() -> isForGuests().equals(List.of(true)));
+
+    // No command waits here: the node must follow a rule in its settings by itself.
+    run("module config web allow={\"container-photos-web\":{\"logins\":[\"maria\"]}}");
+    await().atMost(SOON).until(() -> run("stack ports photos").matches("(?s)(.*closed){2}.*"));
+    opensFor("photos", "maria");
+    assertThat(openPorts()).isEmpty();
+    await().atMost(SOON).until(() -> !isForGuests().contains(true));
+
+    assertThat(run("stack ports photos --open 18443")).containsPattern("18443 .* exception");
+    run("stack down photos");
+    run("stack up photos");
+    assertThat(openPorts()).containsExactly(18443);
+    assertThat(api("/doctor")).doesNotContain("private-port-open");
+
+    anEarlierReleasesPortsStayOpenAndAreReported();
+    run("stack ports photos --close all");
+    assertThat(openPorts()).isEmpty();
+    await().atMost(SOON).until(() -> !api("/doctor").contains("private-port-open"));
+    run("web allow photos --everybody");
+    assertThat(openPorts()).containsExactly(18080, 18443);
+  }
+
+  private void anEarlierReleasesPortsStayOpenAndAreReported() throws Exception {
+    run("stack ports photos --open all");
+    await().atMost(SOON).until(() -> isForGuests().equals(List.of(false)));
+    String container = engine.docker("ps", "-q");
+    node.close();
+    Path rules = folder.resolve("state/stacks/.state/.access/photos.json");
+    ObjectNode stored = (ObjectNode) new ObjectMapper().readTree(rules.toFile());
+    Files.writeString(rules, stored.without("openings").toString());
+    startAgent();
+    await()
+        .atMost(SOON)
+        .until(() -> api("/doctor").contains("asks for no login there: 18080, 18443"));
+    assertThat(openPorts()).containsExactly(18080, 18443);
+    assertThat(engine.docker("ps", "-q")).isEqualTo(container);
+  }
+
+  private List<Integer> openPorts() throws Exception {
+    List<Integer> open = new ArrayList<>();
+    for (int port : List.of(18080, 18443)) {
+      if (curl("http://" + OUTSIDE + ":" + port + "/").contains("holiday")) {
+        open.add(port);
+      }
+    }
+    return open;
+  }
+
+  /** Tells of each announcement of the album whether public pages may list it. */
+  private List<Boolean> isForGuests() throws Exception {
+    return new ObjectMapper()
+        .readTree(api("/services?type=album"))
+        .path("services")
+        .valueStream()
+        .map(it -> !it.path("attributes").path("guests").asText().equals("no"))
+        .toList();
   }
 
   private void itsRuleFollowsItAndItsCopies() throws Exception {
@@ -300,14 +373,13 @@ final class PrivateStackIT {
     opensFor("photos", "joan", "maria", "stranger");
     String backup = run("backup create photos").replaceAll("(?s).*(photos_[0-9TZ]{16}).*", "$1");
     assertThat(node.run("web", "allow", "our Album", "Maria", "joan").output())
-        .contains("maria; joan");
-    await().atMost(SOON).until(() -> node.run("doctor").output().contains("its own port is open"));
+        .contains("maria; joan", "Closed to the network: port 6000");
+    assertThat(curl("http://" + OUTSIDE + ":6000/")).contains("Failed to connect");
     run("stack update photos -f " + site("gallery", "127.0.0.1:18080:80"));
     opensFor("photos", "joan", "maria");
     assertThat(run("stack update --no-backup photos -f " + site("gallery", "18080:80")))
-        .contains("stays closed");
+        .contains("stay closed");
     assertThat(curl("http://" + OUTSIDE + ":18080/")).contains("Failed to connect");
-    assertThat(node.run("doctor").output()).doesNotContain("its own port is open");
     return backup;
   }
 

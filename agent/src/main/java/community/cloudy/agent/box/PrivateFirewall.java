@@ -2,6 +2,7 @@ package community.cloudy.agent.box;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.TaskQueue;
+import community.cloudy.containers.access.StackAccess;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
@@ -10,6 +11,8 @@ import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.EngineListener;
 import community.cloudy.containers.engine.EngineStatus;
 import community.cloudy.containers.engine.Network;
+import community.cloudy.containers.stacks.StackPort;
+import community.cloudy.containers.stacks.StackPorts;
 import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.ServiceException;
@@ -20,15 +23,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Has the root service close the networks of private stacks to other machines, and reports those
- * that stay open. A port on loopback is not enough, because Docker forwards to a container's own
- * address. Thread-safe.
+ * and the ports that stay open. A port on loopback is not enough, because Docker forwards to a
+ * container's own address. Thread-safe.
  */
 public final class PrivateFirewall implements EngineListener, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(PrivateFirewall.class);
@@ -49,7 +54,7 @@ public final class PrivateFirewall implements EngineListener, AutoCloseable {
   private boolean wasOn;
   private int pollsLeft;
 
-  private record Exposed(String stack, Message evidence, Message fix) {}
+  private record Exposed(String subject, Message evidence, Message fix) {}
 
   private PrivateFirewall(Engine engine, Stacks stacks, RootService root) {
     this.engine = engine;
@@ -60,7 +65,7 @@ public final class PrivateFirewall implements EngineListener, AutoCloseable {
   /** Begins to follow the access rules and the engine's networks. */
   public static PrivateFirewall start(Engine engine, Stacks stacks, RootService root) {
     PrivateFirewall firewall = new PrivateFirewall(engine, stacks, root);
-    stacks.access().onChange(firewall::updateSoon);
+    stacks.access().onChange((stack, before, now) -> firewall.updateSoon());
     var unused = engine.listen(firewall);
     return firewall;
   }
@@ -68,7 +73,7 @@ public final class PrivateFirewall implements EngineListener, AutoCloseable {
   /** Returns a warning for each private stack that is not protected; never blocks. */
   public List<Issue> issues(Instant now) {
     return exposed.stream()
-        .map(it -> Issue.warning("firewall " + it.stack(), it.evidence(), now).withFix(it.fix()))
+        .map(it -> Issue.warning(it.subject(), it.evidence(), now).withFix(it.fix()))
         .toList();
   }
 
@@ -85,7 +90,8 @@ public final class PrivateFirewall implements EngineListener, AutoCloseable {
 
   @Override
   public void event(EngineEvent event) {
-    if (event.kind().equals("network")) {
+    // A container's ports are known only after it has joined its network.
+    if (event.kind().equals("network") || Set.of("start", "die").contains(event.action())) {
       updateSoon();
     }
   }
@@ -104,27 +110,23 @@ public final class PrivateFirewall implements EngineListener, AutoCloseable {
   private void update() {
     due.set(false);
     try {
-      Set<String> names = privateStacks();
+      Map<String, StackAccess> rules = privateStacks();
+      Set<String> names = rules.keySet();
       List<Network> networks = names.isEmpty() ? List.of() : engine.networks().list();
       List<Network> own = networks.stream().filter(it -> isBridgeOf(names, it)).toList();
       Optional<Message> failure = protect(own);
-      List<Container> containers = names.isEmpty() ? List.of() : engine.containers().list(Map.of());
+      List<Container> containers = names.isEmpty() ? List.of() : containers();
       List<Exposed> found = new ArrayList<>();
-      for (String stack : names) {
-        List<String> open =
-            reachable(stack, containers, networks).stream()
-                .filter(it -> failure.isPresent() || !own.contains(it))
-                .map(Network::name)
-                .sorted()
-                .toList();
-        if (!open.isEmpty()) {
-          found.add(
-              new Exposed(
-                  stack,
-                  Message.of("containers-exposed", stack, String.join(", ", open)),
-                  failure.orElseGet(() -> Message.of("containers-exposed-fix"))));
-        }
-      }
+      rules.forEach(
+          (stack, access) -> {
+            List<Container> its = containers.stream().filter(it -> isOf(stack, it)).toList();
+            List<Network> open =
+                reachable(its, networks).stream()
+                    .filter(it -> failure.isPresent() || !own.contains(it))
+                    .toList();
+            ofNetworks(stack, open, failure).ifPresent(found::add);
+            ofPorts(stack, StackPorts.exposed(stack, access, its)).ifPresent(found::add);
+          });
       exposed = List.copyOf(found);
     } catch (EngineException e) {
       pollsLeft = 0;
@@ -134,21 +136,42 @@ public final class PrivateFirewall implements EngineListener, AutoCloseable {
     }
   }
 
+  private static Optional<Exposed> ofNetworks(
+      String stack, List<Network> open, Optional<Message> failure) {
+    String names = open.stream().map(Network::name).sorted().collect(Collectors.joining(", "));
+    return Optional.of(
+            new Exposed(
+                "firewall " + stack,
+                Message.of("containers-exposed", stack, names),
+                failure.orElseGet(() -> Message.of("containers-exposed-fix"))))
+        .filter(any -> !open.isEmpty());
+  }
+
+  private static Optional<Exposed> ofPorts(String stack, List<StackPort> open) {
+    return Optional.of(
+            new Exposed(
+                "ports " + stack,
+                Message.of("private-port-open", stack, StackPorts.labels(open)),
+                Message.of("private-port-open-fix", stack)))
+        .filter(any -> !open.isEmpty());
+  }
+
   /** Tenants' stacks have a stricter firewall of their own. */
-  private Set<String> privateStacks() {
-    Set<String> names = new TreeSet<>();
-    stacks
-        .access()
-        .all()
-        .forEach(
-            (stack, access) -> {
-              if (!access.removed()
-                  && access.sites().values().stream().anyMatch(it -> it.rule().restricts())
-                  && stacks.tenancy().owner(stack).isEmpty()) {
-                names.add(stack);
-              }
-            });
-    return names;
+  private Map<String, StackAccess> privateStacks() {
+    Map<String, StackAccess> all = new TreeMap<>(stacks.access().all());
+    all.values().removeIf(it -> !it.isPrivate());
+    all.keySet().removeIf(it -> stacks.tenancy().owner(it).isPresent());
+    return all;
+  }
+
+  private List<Container> containers() {
+    return Stream.concat(
+            engine.containers().list(Map.of()).stream(), stacks.queries().inSwarm().stream())
+        .toList();
+  }
+
+  private static boolean isOf(String stack, Container container) {
+    return container.labels().getOrDefault(ComposeLabels.PROJECT, container.name()).equals(stack);
   }
 
   /** A bridge with a name of the owner's choice may be the LAN's. */
@@ -159,13 +182,8 @@ public final class PrivateFirewall implements EngineListener, AutoCloseable {
   }
 
   /** Returns the networks in which a stack has addresses that Docker lets others reach. */
-  private static List<Network> reachable(
-      String stack, List<Container> containers, List<Network> networks) {
-    List<String> used =
-        containers.stream()
-            .filter(it -> it.labels().getOrDefault(ComposeLabels.PROJECT, it.name()).equals(stack))
-            .flatMap(it -> it.networks().stream())
-            .toList();
+  private static List<Network> reachable(List<Container> containers, List<Network> networks) {
+    List<String> used = containers.stream().flatMap(it -> it.networks().stream()).toList();
     return networks.stream()
         .filter(it -> used.contains(it.name()) && !it.internal() && !it.subnets().isEmpty())
         .toList();

@@ -1,12 +1,15 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.base.Printable;
 import community.cloudy.services.spi.cli.FollowedJob;
 import community.cloudy.services.spi.cli.RequestPath;
+import community.cloudy.services.spi.cli.Table;
 import community.cloudy.services.spi.json.Json;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -39,6 +42,46 @@ abstract class StackActions {
           boolean noBackup) {
     String query = data ? "?data=remove" + (noBackup ? "&backup=false" : "") : "?data=keep";
     follow(cloudy.client().delete(path(name) + query), "The stack " + name + " is gone.");
+  }
+
+  @Command(
+      name = "ports",
+      description = {
+        "Lists the published ports of an app or stack.",
+        "Those of a private one are closed to the network, unless you open them here."
+      })
+  void ports(
+      @Parameters(paramLabel = "NAME") String name,
+      @Option(
+              names = "--open",
+              paramLabel = "PORT",
+              split = ",",
+              description =
+                  "Keeps a port open, without the box's login: 2222, 10000-10100/udp or all.")
+          List<String> open,
+      @Option(
+              names = "--close",
+              paramLabel = "PORT",
+              split = ",",
+              description = "Closes a port, a range or all, except those named by --open.")
+          List<String> close) {
+    if (open != null || close != null) {
+      ObjectNode body = Json.object();
+      Objects.requireNonNullElse(open, List.<String>of()).forEach(body.putArray("open")::add);
+      Objects.requireNonNullElse(close, List.<String>of()).forEach(body.putArray("close")::add);
+      JsonNode unused =
+          new FollowedJob(cloudy).await(cloudy.client().post(path(name) + "/ports", body));
+    }
+    JsonNode answer = cloudy.client().get(path(name) + "/ports");
+    Table table = cloudy.table(answer, "PORT", "SERVICE", "CONTAINER PORT", "STATE");
+    for (JsonNode port : answer.path("ports")) {
+      table.add(
+          port.path("port").asText(),
+          port.path("service").asText(),
+          port.path("container_port").asText(),
+          port.path("state").asText());
+    }
+    table.print();
   }
 
   @Command(name = "logs", description = "Shows the logs of an app or stack.")

@@ -160,7 +160,8 @@ public final class ContainerHost implements AutoCloseable {
             state.resolve("unshared"),
             at ->
                 at.equals(community.listenAddress().getHostAddress())
-                    && !community.listenAddress().equals(community.address()));
+                    && !community.listenAddress().equals(community.address()),
+            stacks.access()::isPrivateSite);
     Activation activation =
         Activation.start(
             engine,

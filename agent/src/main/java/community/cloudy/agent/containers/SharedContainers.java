@@ -28,10 +28,13 @@ public final class SharedContainers implements Board {
   private final Services services;
   private final ServiceIds file;
   private final Predicate<String> isBehindNat;
+  private final Predicate<String> isPrivate;
   private final Set<String> kept;
   private final Map<String, ServiceSpec> unshared = new TreeMap<>();
 
-  SharedContainers(Services services, Path file, Predicate<String> isBehindNat) {
+  SharedContainers(
+      Services services, Path file, Predicate<String> isBehindNat, Predicate<String> isPrivate) {
+    this.isPrivate = isPrivate;
     this.isBehindNat = isBehindNat;
     this.services = services;
     this.file = new ServiceIds(file);
@@ -83,15 +86,15 @@ public final class SharedContainers implements Board {
     Offer offer = local.offer();
     List<ServiceEndpoint> endpoints =
         offer.endpoints().stream().map(at -> isBehindNat.test(at.host()) ? at.at("") : at).toList();
+    TreeMap<String, String> attributes = new TreeMap<>(offer.attributes());
+    if (isPrivate.test(local.id())) {
+      // Its port is open, but no public page may list it.
+      attributes.put("guests", "no");
+    }
     return new ServiceSpec(
         local.id(),
         new Offer(
-            offer.type(),
-            offer.name(),
-            offer.description(),
-            endpoints,
-            offer.attributes(),
-            offer.health()),
+            offer.type(), offer.name(), offer.description(), endpoints, attributes, offer.health()),
         local.plan());
   }
 

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -89,7 +90,7 @@ public final class Issues {
         .ifPresent(it -> checks.add(it.needing(Check.ENGINE)));
 
     node.containers()
-        .map(host -> Check.run("firewall", now, () -> Finding.ofAll(host.firewall().issues(now))))
+        .map(host -> Check.run("firewall", now, () -> ofStacks(host.firewall().issues(now))))
         .ifPresent(checks::add);
     OwnFindings own = new OwnFindings(node, modules, stacks);
     modules.forEach(it -> checks.add(own.ofModule(it, now)));
@@ -145,5 +146,12 @@ public final class Issues {
     Slow made = new Slow(begun, reloads, stacks, verdicts, checks);
     last.updateAndGet(other -> other != null && other.begun().isAfter(begun) ? other : made);
     return made;
+  }
+
+  /** Each subject is a kind and a stack's name, to whose page the dashboard then leads. */
+  private static List<Finding> ofStacks(List<Issue> issues) {
+    return issues.stream()
+        .map(it -> Finding.of(it, Map.of("stack", it.subject().replaceFirst("^\\S+ ", ""))))
+        .toList();
   }
 }

@@ -44,6 +44,7 @@ public final class Subjects {
       case "node" -> Message.of("subject-node");
       case "peers" -> Message.of("subject-peers");
       case "permissions" -> Message.of("subject-permissions");
+      case "ports" -> Message.of("subject-ports");
       case "reachability" -> Message.of("subject-reachability");
       case "reboot" -> Message.of("subject-reboot");
       case "release" -> Message.of("subject-release");

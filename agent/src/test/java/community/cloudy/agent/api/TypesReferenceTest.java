@@ -84,6 +84,7 @@ final class TypesReferenceTest {
           "TriedAlerts",
           "Space",
           "StackFiles",
+          "StackPortList",
           "StackVersions",
           "Stacks",
           "Tokens",

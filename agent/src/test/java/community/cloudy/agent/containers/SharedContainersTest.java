@@ -22,7 +22,7 @@ final class SharedContainersTest {
 
   @BeforeEach
   void announce() {
-    shared = new SharedContainers(services, folder.resolve("unshared"), at -> false);
+    shared = new SharedContainers(services, folder.resolve("unshared"), at -> false, id -> false);
     shared.announce(wiki);
   }
 
@@ -64,7 +64,7 @@ final class SharedContainersTest {
     shared.withdraw(wiki.id());
 
     SharedContainers later =
-        new SharedContainers(services, folder.resolve("unshared"), at -> false);
+        new SharedContainers(services, folder.resolve("unshared"), at -> false, id -> false);
     later.announce(wiki);
 
     assertThat(services.own()).isEmpty();

@@ -5,16 +5,19 @@ import community.cloudy.base.SafeFile;
 import community.cloudy.base.state.ClosedFiles;
 import community.cloudy.base.state.StateFile;
 import community.cloudy.base.state.StateFormat;
+import community.cloudy.gossip.discovery.ServiceSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -36,7 +39,7 @@ public final class AccessStore {
   private final Map<String, StackAccess> stacks = new TreeMap<>();
   private final Set<String> unsaved = new TreeSet<>();
   private volatile Runnable enforce = () -> {};
-  private volatile Runnable changed = () -> {};
+  private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
   /**
    * What a stack is, whether it runs or not.
@@ -50,6 +53,12 @@ public final class AccessStore {
     public Declared(Set<String> services, boolean copy) {
       this(services, copy, Optional.empty());
     }
+  }
+
+  /** Hears of changed rules while the store is locked, so it must not block. */
+  public interface Listener {
+    /** Tells a stack's rules before the change, if it had any, and after it. */
+    void changed(String stack, Optional<StackAccess> before, StackAccess now);
   }
 
   /** Reads the rules in {@code folder}; a file that cannot be read closes its stack's sites. */
@@ -100,6 +109,22 @@ public final class AccessStore {
         .anyMatch(StackAccess.Site::proxyOnly);
   }
 
+  /** Returns the id of a service's site; a container outside Compose has an empty service. */
+  public static String siteId(String stack, String service) {
+    return ServiceSpec.idOf("container", stack + "-" + service);
+  }
+
+  /** Tells whether the site with that id asks for a login. */
+  public synchronized boolean isPrivateSite(String id) {
+    return stacks.entrySet().stream()
+        .filter(stack -> stack.getValue().isPrivate())
+        .anyMatch(
+            stack ->
+                stack.getValue().sites().entrySet().stream()
+                    .filter(site -> site.getValue().rule().restricts())
+                    .anyMatch(site -> siteId(stack.getKey(), site.getKey()).equals(id)));
+  }
+
   /** Tells whether the reverse proxy may still lead a stopped stack's name to that port. */
   public synchronized boolean hasPort(int port) {
     return stacks.values().stream()
@@ -118,9 +143,10 @@ public final class AccessStore {
     edit.accept(next);
     next.forEach(
         (stack, access) -> {
-          if (!access.equals(stacks.put(stack, access))) {
+          Optional<StackAccess> before = Optional.ofNullable(stacks.put(stack, access));
+          if (!before.equals(Optional.of(access))) {
             unsaved.add(stack);
-            changed.run();
+            listeners.forEach(it -> it.changed(stack, before, access));
           }
         });
     unsaved.removeIf(this::write);
@@ -152,9 +178,9 @@ public final class AccessStore {
     enforce = proxy;
   }
 
-  /** Sets what is told when a rule changes; it must not block. */
-  public void onChange(Runnable listener) {
-    changed = listener;
+  /** Adds what is told when a stack's rules change. */
+  public void onChange(Listener listener) {
+    listeners.add(listener);
   }
 
   /** Puts changed rules into force. */

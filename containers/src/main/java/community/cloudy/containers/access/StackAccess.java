@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -106,11 +107,13 @@ public record StackAccess(
     sites = Collections.unmodifiableSortedMap(new TreeMap<>(Map.copyOf(sites)));
     Objects.requireNonNull(copyOf);
     // Earlier releases stored none.
-    openings = Objects.requireNonNullElse(openings, Openings.NONE);
-    for (String service : openings.ownLogin()) {
-      Site site = sites.get(service);
-      openings = openings.withOwnLogin(service, site != null && site.rule().restricts());
-    }
+    openings = Objects.requireNonNullElse(openings, Openings.UNDECIDED).within(restricted(sites));
+  }
+
+  private static Set<String> restricted(Map<String, Site> sites) {
+    Set<String> services = new TreeSet<>(sites.keySet());
+    services.removeIf(it -> !Objects.requireNonNull(sites.get(it)).rule().restricts());
+    return services;
   }
 
   /** Makes one without exceptions. */
@@ -222,6 +225,27 @@ public record StackAccess(
                 : site);
   }
 
+  /** Tells whether any of its sites asks for a login. */
+  public boolean isPrivate() {
+    return !removed && sites.values().stream().anyMatch(it -> it.rule().restricts());
+  }
+
+  /**
+   * Tells whether its ports must listen on loopback, apart from the exceptions. An app that waits
+   * for its admin is closed by its own files.
+   */
+  public boolean closesPorts() {
+    return !removed
+        && !openings.undecided()
+        && sites.values().stream()
+            .anyMatch(it -> it.rule().restricts() && !it.rule().awaitsClaim());
+  }
+
+  /** Tells the same of one port, named as {@link Openings#port} does. */
+  public boolean closes(String port) {
+    return closesPorts() && !openings.ports().contains(port);
+  }
+
   /** Tells whether a service's site must listen on loopback, whatever its file says. */
   public boolean keepsOnLoopback(String service) {
     return sitesFor(service).anyMatch(site -> site.binding() == Binding.KEPT_ON_LOOPBACK);
@@ -260,8 +284,9 @@ public record StackAccess(
    * was restored from an older one. Another node's admin cannot replace a restriction.
    */
   StackAccess updatedBy(StackAccess saved) {
+    Openings narrowed = openings.updatedBy(saved.openings);
     if (saved.revision <= revision) {
-      return this;
+      return with(narrowed);
     }
     StackAccess next =
         map(
@@ -271,6 +296,6 @@ public record StackAccess(
                   !site.rule().restricts() || site.rule().node().equals(newer.node());
               return newer.restricts() && mayReplace ? site.with(newer) : site;
             });
-    return new StackAccess(id, saved.revision, next.sites, copyOf, removed, openings);
+    return new StackAccess(id, saved.revision, next.sites, copyOf, removed, narrowed);
   }
 }

@@ -230,12 +230,18 @@ public final class Activation implements EngineListener, AutoCloseable {
       isListed = true;
     }
     List<String> staying = services().stream().map(it -> it.spec().id()).toList();
-    for (String id : announced.keySet()) {
+    List<String> closed =
+        services.values().stream().filter(it -> !it.isOpen()).map(it -> it.spec().id()).toList();
+    for (String id : List.copyOf(announced.keySet())) {
       if (unasked.isPresent() && !offered.containsKey(id)) {
         board.push(id, new Health(Health.State.UNKNOWN, Message.uncoded(unasked.get())));
       } else if (!offered.containsKey(id) && !staying.contains(id)) {
         board.withdraw(id);
         log.info("Withdrew the service of a container that is gone service={}", id);
+      } else if (closed.contains(id)) {
+        board.withdraw(id);
+        announced.remove(id);
+        log.info("Withdrew the service of a container whose port is closed service={}", id);
       }
     }
     offered.forEach(

@@ -1,5 +1,6 @@
 package community.cloudy.containers.apps;
 
+import community.cloudy.containers.access.Openings;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.stacks.StackHooks;
 import java.util.Comparator;
@@ -33,9 +34,7 @@ record WrittenSite(String service, Map<String, String> labels, Map<String, Publi
         .map(
             name ->
                 new WrittenSite(
-                    name,
-                    labels(services.object(name)),
-                    ports(services.object(name), stack.ports())))
+                    name, labels(services.object(name)), ports(stack, name, services.object(name))))
         .filter(site -> !site.ports.isEmpty())
         .min(Comparator.comparing(site -> site.type().isEmpty()))
         .orElse(NONE);
@@ -65,7 +64,8 @@ record WrittenSite(String service, Map<String, String> labels, Map<String, Publi
     return labels;
   }
 
-  private static Map<String, Published> ports(Yaml.Fields service, Map<String, String> moved) {
+  private static Map<String, Published> ports(
+      StackHooks.Target stack, String name, Yaml.Fields service) {
     Map<String, Published> ports = new LinkedHashMap<>();
     for (Yaml item : items(service, "ports")) {
       String text =
@@ -79,7 +79,9 @@ record WrittenSite(String service, Map<String, String> labels, Map<String, Publi
         ports.putIfAbsent(
             parts.group(3),
             new Published(
-                text.startsWith("127."), moved.getOrDefault(parts.group(2), parts.group(2))));
+                text.startsWith("127.")
+                    || stack.closed().test(Openings.port(name, parts.group(3), "tcp")),
+                stack.ports().getOrDefault(parts.group(2), parts.group(2))));
       }
     }
     return ports;

@@ -78,14 +78,17 @@ final class AppliedStacks {
     return deployments.apply(compose());
   }
 
-  /** Keeps a private site's port closed, also if restored or edited files would open it. */
-  Yaml.Fields confined(String name, Journal journal, Yaml.Fields run) {
-    return store
-        .access()
-        .get(name)
-        .filter(any -> !journal.swarm())
-        .map(access -> SitePorts.onLoopback(run, access::staysClosed))
-        .orElse(run);
+  /**
+   * Closes the ports of a private stack, also if restored or edited files would open them. A Swarm
+   * cannot publish on loopback.
+   */
+  Yaml.Fields confined(String name, Journal journal, int version, Yaml.Fields run) {
+    if (journal.swarm()) {
+      return run;
+    }
+    return store.versions(name).files(version).isUnclaimed()
+        ? SitePorts.allOnLoopback(run)
+        : store.access().get(name).map(access -> SitePorts.confined(run, access)).orElse(run);
   }
 
   Optional<TenantSandbox> sandbox(String name) {

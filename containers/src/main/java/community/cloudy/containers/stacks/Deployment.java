@@ -337,6 +337,7 @@ final class Deployment {
     List<Container> made = projects.containers(project);
     Set<String> addresses = DerivedAddresses.of(run);
     return spaces.areShared(made, run)
+        && SitePorts.areBoundAs(run, made)
         && Projects.services(made, ServiceNames.expected(run), jobs(run, ended)::contains).stream()
             .allMatch(
                 service ->

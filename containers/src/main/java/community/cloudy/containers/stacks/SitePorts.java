@@ -1,6 +1,9 @@
 package community.cloudy.containers.stacks;
 
 import community.cloudy.base.Message;
+import community.cloudy.containers.access.Openings;
+import community.cloudy.containers.access.StackAccess;
+import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.PublishedPort;
 import community.cloudy.containers.policy.Port;
 import community.cloudy.containers.policy.Yaml;
@@ -8,12 +11,13 @@ import community.cloudy.containers.stacks.deploy.SwarmFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
-/** The ports at which a stack's web sites are published. */
+/** The ports in a stack's model, and how they are closed to the network. */
 final class SitePorts {
   private static final Set<String> WEB =
       Set.of("80", "443", "3000", "5000", "8000", "8080", "8443");
@@ -31,54 +35,108 @@ final class SitePorts {
 
   private SitePorts() {}
 
-  /** Returns a validated model in which the sites of those services listen on loopback. */
-  static Yaml.Fields onLoopback(Yaml.Fields model, Predicate<String> kept) {
-    Yaml.Fields services = model.object("services");
-    for (String name : model.object("services").fields().keySet()) {
-      Yaml.Fields service = services.object(name);
-      Map<String, String> labels = SwarmFile.texts(service.get("labels"));
-      if (labels.containsKey(DeclaredSites.LABEL) && kept.test(name)) {
-        List<Yaml> ports = ports(service).map(port -> onLoopback(port, labels)).toList();
-        if (!ports.equals(ports(service).toList())) {
-          services = services.with(name, service.with("ports", new Yaml.Items(0, ports)));
-        }
-      }
-    }
-    return services.equals(model.object("services")) ? model : model.with("services", services);
-  }
-
-  private static Yaml onLoopback(Yaml port, Map<String, String> labels) {
-    return singleTcp(port)
-        .filter(it -> isSite(labels, it.target()))
-        .filter(it -> !PublishedPort.isLoopback(it.address()) && !it.address().equals("[::1]"))
-        .map(it -> it.on("127.0.0.1").yaml())
-        .orElse(port);
-  }
-
-  private static Optional<Port> singleTcp(Yaml entry) {
-    return Port.of(entry)
-        .filter(it -> it.protocol().equals("tcp") && !(it.published() + it.target()).contains("-"));
+  /** Returns a validated model with the ports on loopback that these rules close. */
+  static Yaml.Fields confined(Yaml.Fields model, StackAccess access) {
+    return onLoopback(
+        model,
+        (service, port) ->
+            access.closes(key(service, port))
+                || (access.staysClosed(service)
+                    && isSite(model, service, port)
+                    && !access.openings().ports().contains(key(service, port))));
   }
 
   /**
    * Returns a validated model with every port on loopback: any of them may lead to a setup page.
    */
   static Yaml.Fields allOnLoopback(Yaml.Fields model) {
+    return onLoopback(model, (service, port) -> true);
+  }
+
+  private static Yaml.Fields onLoopback(Yaml.Fields model, BiPredicate<String, Port> closed) {
     Yaml.Fields services = model.object("services");
-    for (String name : model.object("services").fields().keySet()) {
-      Yaml.Fields service = services.object(name);
-      List<Yaml> ports =
-          ports(service)
-              .flatMap(port -> Yaml.text(port).stream())
-              .map(port -> port.replaceFirst("^.*(?=:[0-9-]*:[0-9-]+/)", "127.0.0.1"))
+    for (Map.Entry<String, List<Port>> one : of(model).entrySet()) {
+      String name = one.getKey();
+      List<Port> ports =
+          one.getValue().stream()
+              .map(it -> !isOnLoopback(it) && closed.test(name, it) ? it.on("127.0.0.1") : it)
               .distinct()
-              .<Yaml>map(Yaml::quoted)
               .toList();
-      if (!ports.isEmpty()) {
-        services = services.with(name, service.with("ports", new Yaml.Items(0, ports)));
+      if (!ports.equals(one.getValue())) {
+        Yaml.Items items = new Yaml.Items(0, ports.stream().map(Port::yaml).toList());
+        services = services.with(name, services.object(name).with("ports", items));
       }
     }
-    return model.with("services", services);
+    return services.equals(model.object("services")) ? model : model.with("services", services);
+  }
+
+  /** Returns the ports of a validated model, by service. */
+  static Map<String, List<Port>> of(Yaml.Fields model) {
+    Map<String, List<Port>> all = new TreeMap<>();
+    Yaml.Fields services = model.object("services");
+    for (String name : services.fields().keySet()) {
+      all.put(name, ports(services.object(name)).flatMap(it -> Port.of(it).stream()).toList());
+    }
+    return all;
+  }
+
+  /** Returns the keys of the ports that the network reaches in that model. */
+  static Set<String> open(Yaml.Fields model) {
+    Set<String> keys = new TreeSet<>();
+    of(model)
+        .forEach(
+            (service, ports) ->
+                ports.stream()
+                    .filter(it -> !isOnLoopback(it))
+                    .forEach(it -> keys.add(key(service, it))));
+    return keys;
+  }
+
+  /** Tells whether the containers' ports are open and closed as the model has them. */
+  static boolean areBoundAs(Yaml.Fields model, List<Container> containers) {
+    Set<String> wanted = open(model);
+    Set<String> declared = new TreeSet<>();
+    of(model).forEach((service, ports) -> ports.forEach(it -> declared.add(key(service, it))));
+    for (Container container : containers) {
+      Map<String, Boolean> isOpen = new TreeMap<>();
+      for (PublishedPort port : container.ports()) {
+        isOpen.merge(key(container.service(), of(port)), !port.isOnLoopback(), Boolean::logicalOr);
+      }
+      isOpen.keySet().retainAll(declared);
+      if (isOpen.entrySet().stream()
+          .anyMatch(it -> it.getValue() != wanted.contains(it.getKey()))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  static Port of(PublishedPort port) {
+    return new Port(
+        port.address(),
+        Integer.toString(port.port()),
+        Integer.toString(port.containerPort()),
+        port.protocol().text());
+  }
+
+  static String key(String service, Port port) {
+    return Openings.port(service, port.target(), port.protocol());
+  }
+
+  static boolean isOnLoopback(Port port) {
+    return PublishedPort.isLoopback(port.address());
+  }
+
+  private static boolean isSite(Yaml.Fields model, String service, Port port) {
+    Map<String, String> labels =
+        SwarmFile.texts(model.object("services").object(service).get("labels"));
+    return labels.containsKey(DeclaredSites.LABEL)
+        && isSingleTcp(port)
+        && isSite(labels, port.target());
+  }
+
+  private static boolean isSingleTcp(Port port) {
+    return port.protocol().equals("tcp") && !(port.published() + port.target()).contains("-");
   }
 
   /** Warns of web sites at ports that browsers refuse to open. */
@@ -89,7 +147,8 @@ final class SitePorts {
       Map<String, String> labels = SwarmFile.texts(services.object(name).get("labels"));
       boolean hasPages = labels.containsKey("cloudy.service.path");
       ports(services.object(name))
-          .flatMap(port -> singleTcp(port).stream())
+          .flatMap(port -> Port.of(port).stream())
+          .filter(SitePorts::isSingleTcp)
           .filter(it -> !it.address().startsWith("127.") && BLOCKED.contains(it.published()))
           .filter(it -> WEB.contains(it.target()) || (hasPages && isSite(labels, it.target())))
           .forEach(

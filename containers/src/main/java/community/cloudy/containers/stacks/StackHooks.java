@@ -1,5 +1,6 @@
 package community.cloudy.containers.stacks;
 
+import community.cloudy.containers.access.Openings;
 import community.cloudy.containers.compose.ProjectFile;
 import community.cloudy.containers.lifecycle.StackRecord;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -61,13 +63,26 @@ public final class StackHooks {
    * @param reader gives its files by path
    * @param ports those that are published elsewhere than the files say, by what they say
    * @param trial whether it is cut off from the network
+   * @param closed tells whether a port, named as {@link Openings#port} does, is published on
+   *     loopback whatever the files say
    */
   public record Target(
       String name,
       String file,
       Function<String, Optional<byte[]>> reader,
       Map<String, String> ports,
-      boolean trial) {}
+      boolean trial,
+      Predicate<String> closed) {
+    /** Makes one whose ports are where its files say. */
+    public Target(
+        String name,
+        String file,
+        Function<String, Optional<byte[]>> reader,
+        Map<String, String> ports,
+        boolean trial) {
+      this(name, file, reader, ports, trial, port -> false);
+    }
+  }
 
   public StackHooks(StackStore store) {
     this.store = store;
@@ -86,7 +101,10 @@ public final class StackHooks {
             ProjectFile.main(journal.file(), it -> reader.apply(it).isPresent()),
             reader,
             journal.ports(),
-            journal.trial()));
+            journal.trial(),
+            port ->
+                !journal.swarm()
+                    && store.access().get(name).filter(it -> it.closes(port)).isPresent()));
   }
 
   /** Returns the files that would be replaced if a stack with these files were applied now. */

@@ -133,12 +133,9 @@ record StackRuntime(String name, StackStore store, AppliedStacks applied, Engine
     if (sandbox.isPresent()) {
       return sandbox.get().confined(written);
     }
-    if (!journal.swarm() && versions.files(version).isUnclaimed()) {
-      return SitePorts.allOnLoopback(written);
-    }
-    Yaml.Fields allowed = applied.confined(name, journal, written);
-    if (!DerivedAddresses.of(allowed).equals(DerivedAddresses.of(written))) {
-      progress.note(Message.of("port-stays-closed", name).toString());
+    Yaml.Fields allowed = applied.confined(name, journal, version, written);
+    if (!allowed.equals(written) && !versions.files(version).isUnclaimed()) {
+      progress.note(Message.of("ports-stay-closed", name, name).toString());
     }
     return allowed;
   }
@@ -207,7 +204,9 @@ record StackRuntime(String name, StackStore store, AppliedStacks applied, Engine
   }
 
   private boolean hasMoved(Journal journal, Yaml.Fields run) {
-    return !DerivedAddresses.of(run).equals(DerivedAddresses.of(applied.run(name, journal)));
+    Yaml.Fields before = applied.run(name, journal);
+    return !DerivedAddresses.of(run).equals(DerivedAddresses.of(before))
+        || !SitePorts.open(run).equals(SitePorts.open(before));
   }
 
   /** Brings the applied version up unless it is; tells whether it had to. */

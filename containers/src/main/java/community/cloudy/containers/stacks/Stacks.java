@@ -55,6 +55,7 @@ public final class Stacks {
   private final StackStorage storage;
   private final StackQueries queries;
   private final BackupSteps forBackups;
+  private final StackPorts ports;
 
   /**
    * Keeps stacks in {@code root}.
@@ -92,6 +93,8 @@ public final class Stacks {
     storage = new StackStorage(store, applied, controllers.holds(), engine);
     forBackups = new BackupSteps(this, store, engine, controllers, updates, wishes);
     queries = new StackQueries(this, store, applied, controllers, wishes, overview, compose);
+    ports = new StackPorts(this, store, applied);
+    store.access().onChange(ports::accessChanged);
     store.hooks().listen(applied.volumes());
     store.hooks().listen(applied.layers());
   }
@@ -109,6 +112,11 @@ public final class Stacks {
   /** Returns who may open the stacks' web sites. */
   public AccessStore access() {
     return store.access();
+  }
+
+  /** Returns which ports of the stacks the network reaches. */
+  public StackPorts ports() {
+    return ports;
   }
 
   /** Returns the tenants, and which stacks are theirs. */

@@ -113,6 +113,22 @@ class AccessStoreTest {
   }
 
   @Test
+  void aRestoreKeepsOpenPortsButACloneDoesNotAndANewerBackupOnlyClosesThem() throws IOException {
+    StackAccess before = stack(only("maria"));
+    StackAccess now = before.with(before.openings().withPorts(Set.of("ssh", "dns"), false));
+    open().change(all -> all.put("photos", now));
+
+    open().restoring("photos", "photos", Optional.of(before));
+    open().restoring("trial", "photos", Optional.of(now));
+    assertThat(open().get("photos").orElseThrow().openings().ports()).containsOnly("ssh", "dns");
+    assertThat(open().get("trial").orElseThrow().closes("ssh")).isTrue();
+
+    StackAccess later = now.with(now.openings().withPorts(Set.of("ssh", "ftp"), false));
+    open().restoring("photos", "photos", Optional.of(later));
+    assertThat(open().get("photos").orElseThrow().openings().ports()).containsOnly("ssh");
+  }
+
+  @Test
   void lostRulesCloseTheirStackAndAreNotReplaced(@TempDir Path rules) {
     ClosedFiles.close(rules.resolve("wiki.json"));
     AccessStore lost = new AccessStore(rules, Map::of);

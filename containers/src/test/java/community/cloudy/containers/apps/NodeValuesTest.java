@@ -80,6 +80,21 @@ public final class NodeValuesTest {
   }
 
   @Test
+  void anAppWhosePortWasClosedByItsRuleIsToldItsName() {
+    StackHooks.Target closed =
+        new StackHooks.Target(
+            "pad",
+            "compose.yaml",
+            file -> Optional.ofNullable(files.get(file)),
+            Map.of(),
+            false,
+            "web:80/tcp"::equals);
+
+    assertThat(EnvFile.read(Installation.env(of(new Door(false, false)).apply(closed))))
+        .containsEntry("CLOUDY_URL", "https://pad.attic");
+  }
+
+  @Test
   void aCloneGetsItsOwnPorts() {
     assertThat(supply(FrontDoor.NONE, "pad", Map.of()))
         .containsEntry("CLOUDY_URL", "http://10.1.2.3:8080")

@@ -30,6 +30,7 @@ public final class StackRoutes {
     StacksEndpoint endpoint = new StacksEndpoint(engine, jobs);
     StackLogsEndpoint logs = new StackLogsEndpoint(engine, streams);
     StackImportEndpoint imports = new StackImportEndpoint(engine, jobs, people);
+    StackPortsEndpoint ports = new StackPortsEndpoint(engine, jobs);
     String one = "/v1/stacks/{name}";
     return List.of(
         Route.get("stacks", VIEWER, "/v1/stacks", endpoint::list),
@@ -52,6 +53,9 @@ public final class StackRoutes {
             endpoint::remove),
         Route.get("stackFiles", OPERATOR, one + "/files", endpoint::files),
         Route.get("stackData", VIEWER, one + "/data", endpoint::data),
+        Route.get("stackPorts", VIEWER, one + "/ports", ports::list),
+        Route.post(
+            "changeStackPorts", ADMIN, one + "/ports", Deed.of("stack.ports"), ports::change),
         Route.get("stackVersions", VIEWER, one + "/versions", endpoint::versions),
         Route.get("stackLog", OPERATOR, one + "/logs", StackLogsEndpoint.PARAMETERS, logs::answer),
         Route.post(

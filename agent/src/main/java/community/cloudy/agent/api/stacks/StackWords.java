@@ -29,6 +29,15 @@ public final class StackWords {
         "Tells where the data of a stack are, how much they are, and what of it backups hold.",
         StacksEndpoint.StackData.class);
     api.tells(
+        "stackPorts",
+        "Lists the published ports of a stack, and whether the network reaches each.",
+        StackPortsEndpoint.StackPortList.class);
+    api.does(
+            "changeStackPorts",
+            "Closes ports of a private stack, or keeps them open as exceptions; without either, waits until its ports follow its rules.",
+            StackPortsEndpoint.StackPortList.class)
+        .asks(StackPortsEndpoint.StackPortsChange.class);
+    api.tells(
         "stackVersions",
         "Lists the versions of a stack, oldest first.",
         StacksEndpoint.StackVersions.class);

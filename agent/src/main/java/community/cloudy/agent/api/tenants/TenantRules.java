@@ -40,7 +40,7 @@ public final class TenantRules {
     open(
         Subject.STACK,
         "restartStack rollbackStack updateApp appLogin appSettings changeAppSettings runAppAction openApp createBackup");
-    open(Subject.STACK, "startStackEmpty chooseStackDisposable");
+    open(Subject.STACK, "startStackEmpty chooseStackDisposable stackPorts");
     open(
         Subject.NEW_STACK,
         "installApp createStack validateStack checkImport uploadImport importStack");

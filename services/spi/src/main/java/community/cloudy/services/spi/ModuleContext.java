@@ -39,8 +39,8 @@ public interface ModuleContext {
   }
 
   /**
-   * Calls {@code listener} within seconds after {@link
-   * community.cloudy.services.spi.HostNetwork} has changed; it must be quick.
+   * Calls {@code listener} within seconds after {@link community.cloudy.services.spi.HostNetwork}
+   * has changed; it must be quick.
    *
    * @return ends the calls
    */

@@ -42,6 +42,38 @@ final class AccessResource {
         .answering(WebResources.SiteList.class);
   }
 
+  @Doc(name = "SiteOwnLogin")
+  record OwnLogin(boolean enabled) {}
+
+  static Resource<WebInstance> putOwnLogin() {
+    return Resource.change(
+            "PUT",
+            Access.ADMIN,
+            "/sites/{site}/own-login",
+            "own-login",
+            "Opens a private app to the home networks with the app's own login alone, or takes that back.",
+            AccessResource::setOwnLogin)
+        .taking(OwnLogin.class)
+        .answering(WebResources.SiteList.class);
+  }
+
+  private static Answer setOwnLogin(WebInstance web, Call call) {
+    String id = call.at("site");
+    boolean enabled = call.as(OwnLogin.class).enabled();
+    if (!web.made().sites().byId().containsKey(id)) {
+      throw new ServiceException(Code.NOT_FOUND, Message.of("site-not-found", id));
+    }
+    if (enabled && !web.made().isPrivate(id)) {
+      throw new ServiceException(Code.CONFLICT, Message.of("own-login-public"));
+    }
+    if (enabled && web.homeUrl(id).isEmpty()) {
+      throw new ServiceException(Code.CONFLICT, Message.of("own-login-needs-home"));
+    }
+    web.access().setOwnLogin(id, enabled);
+    web.renew();
+    return WebResources.sites(web, call);
+  }
+
   /** One at a time, because each reads the settings and writes them back. */
   private static synchronized Answer set(WebInstance web, Call call) {
     String id = call.at("site");

@@ -30,6 +30,8 @@ import java.util.TreeMap;
  */
 record Page(String node, Door door, List<Site> sites, List<X509Certificate> roots) {
   private static final List<String> LANGUAGES = List.of("ca", "es", "en");
+  private static final Map<String, String> MY_APPS =
+      Map.of("ca", "Les meves aplicacions", "es", "Mis aplicaciones", "en", "My apps");
   private static final String LIST = "list";
 
   /** Copies the lists. */
@@ -111,7 +113,7 @@ record Page(String node, Door door, List<Site> sites, List<X509Certificate> root
         .replace("@code@", code)
         .replace("@node@", escaped(node))
         .replace("@roots@", rootLinks(without.equals(LIST) ? plain : "/"))
-        .replace("@sites@", siteLinks());
+        .replace("@sites@", siteLinks(language));
   }
 
   private String ownUrl(boolean secure) {
@@ -122,12 +124,17 @@ record Page(String node, Door door, List<Site> sites, List<X509Certificate> root
     return text.replaceAll("(?s)<!-- %1$s -->.*?<!-- /%1$s -->\n?".formatted(part), "");
   }
 
-  private String siteLinks() {
+  private String siteLinks(String language) {
     StringBuilder list = new StringBuilder();
     Optional<Site> dashboard = door.dashboard().filter(site -> door.first().isSecure());
     dashboard.ifPresent(
         site ->
             list.append(link(door.first().url("", door.httpPort(), door.httpsPort()), "Cloudy")));
+    // Private sites are not listed; people find them after their login.
+    if (door.first().isSecure() && door.guard().filter(it -> !it.sites().isEmpty()).isPresent()) {
+      String url = door.first().url("", door.httpPort(), door.httpsPort()) + ".cloudy/apps";
+      list.append(link(url, MY_APPS.getOrDefault(language, "")));
+    }
     sites.forEach(site -> list.append(link(door.url(site), site.title())));
     return list.toString();
   }

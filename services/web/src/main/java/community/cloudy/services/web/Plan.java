@@ -3,8 +3,8 @@ package community.cloudy.services.web;
 import community.cloudy.base.Message;
 import community.cloudy.containers.access.AccessStore;
 import community.cloudy.containers.activation.ContainerService;
-import community.cloudy.services.spi.HostNetwork;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
+import community.cloudy.services.spi.HostNetwork;
 import community.cloudy.services.spi.Labels;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.ServiceException;
@@ -82,17 +82,19 @@ final class Plan {
       boolean signs,
       Optional<Instant> givenEnds,
       Lodgers.Served lodgers) {
-    /**
-     * Tells whether a site is neither listed nor announced. With home network access, people find
-     * private ones after their login.
-     */
-    boolean hides(String id) {
-      return door.home().isPresent() && lodgers.allowed().containsKey(id);
+    boolean isPrivate(String id) {
+      return lodgers.allowed().containsKey(id);
     }
 
+    /** Tells whether a site is not announced: at home, people find it after their login. */
+    boolean hides(String id) {
+      return door.home().isPresent() && isPrivate(id);
+    }
+
+    /** Returns the sites that strangers may see. */
     List<Site> listed() {
       List<Site> listed = new ArrayList<>(sites.listed());
-      sites.byId().forEach((id, site) -> listed.removeIf(it -> it.equals(site) && hides(id)));
+      sites.byId().forEach((id, site) -> listed.removeIf(it -> it.equals(site) && isPrivate(id)));
       return listed;
     }
 

@@ -100,7 +100,13 @@ final class SiteAccess {
     boolean isSaved =
         store.change(
             new StackRules(
-                    declared, running(containers), written, changed(settings), lodgers, translator)
+                    declared,
+                    running(containers),
+                    written,
+                    changed(settings),
+                    file.get().node().isEmpty(),
+                    lodgers,
+                    translator)
                 ::update);
     Map<String, Integer> seen = new TreeMap<>(state.ports());
     seen.putAll(ports);
@@ -280,6 +286,26 @@ final class SiteAccess {
 
   private Optional<ContainerService> container(String id) {
     return services.get().stream().filter(it -> it.spec().id().equals(id)).findFirst();
+  }
+
+  /**
+   * Stores whether the home networks open a private site without the node's login.
+   *
+   * @throws ServiceException if the site is no stack's
+   */
+  void setOwnLogin(String id, boolean enabled) {
+    ContainerService site =
+        container(id)
+            .orElseThrow(
+                () ->
+                    new ServiceException(
+                        ServiceException.Code.CONFLICT, Message.of("own-login-needs-stack")));
+    store.change(
+        all ->
+            all.computeIfPresent(
+                site.stack(),
+                (stack, it) ->
+                    it.with(it.openings().withOwnLogin(StackRules.service(site), enabled))));
   }
 
   /** Has an admin's rule, which is in the settings now, replace whatever the site has inherited. */

@@ -1,7 +1,6 @@
 package community.cloudy.services.web;
 
 import community.cloudy.base.Message;
-import community.cloudy.containers.activation.ContainerService;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.services.web.caddy.Door;
 import community.cloudy.services.web.caddy.Home;
@@ -10,22 +9,10 @@ import community.cloudy.services.web.settings.HomeSettings;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Warnings about single sites. */
 record SiteIssues(Instant now) {
-  /** Of those services, the ones with a login that strangers can go around. */
-  Stream<Issue> openPorts(List<ContainerService> services, Set<String> privateSites) {
-    return services.stream()
-        .filter(it -> it.isOpen() && privateSites.contains(it.spec().id()))
-        .map(
-            it ->
-                Issue.warning(
-                        "site " + it.spec().id(), Message.of("private-port-open", it.stack()), now)
-                    .withFix(Message.of("private-port-open-fix", it.stack())));
-  }
-
   /** A list in place of the default may leave out every network that the node is in. */
   Stream<Issue> homeShutOut(Door door, HomeSettings settings) {
     return door

@@ -1,7 +1,9 @@
 package community.cloudy.services.web;
 
 import community.cloudy.containers.access.AccessRule;
+import community.cloudy.containers.access.AccessStore;
 import community.cloudy.containers.access.AccessStore.Declared;
+import community.cloudy.containers.access.Openings;
 import community.cloudy.containers.access.StackAccess;
 import community.cloudy.containers.access.StackAccess.Site;
 import community.cloudy.containers.activation.ContainerService;
@@ -24,18 +26,19 @@ import java.util.stream.Stream;
  * @param running the services that have containers, by stack and service
  * @param settings the rules under {@code allow}, by site id
  * @param changed the keys that were added to, changed in or removed from them since the last time
+ * @param isFirst whether there was no last time, so that the settings may be an earlier release's
  */
 record StackRules(
     Map<String, Declared> declared,
     Map<String, Map<String, ContainerService>> running,
     Map<String, AccessRule> settings,
     Set<String> changed,
+    boolean isFirst,
     List<Lodger> lodgers,
     RuleTranslator translator) {
 
-  /** Returns the id of a service's site; a container outside Compose has an empty service. */
   static String id(String stack, String service) {
-    return ServiceSpec.idOf("container", stack + "-" + service);
+    return AccessStore.siteId(stack, service);
   }
 
   static String service(ContainerService service) {
@@ -76,7 +79,9 @@ record StackRules(
   void update(Map<String, StackAccess> all) {
     for (String stack : stacks()) {
       StackAccess known = Objects.requireNonNullElseGet(all.get(stack), () -> first(stack, all));
-      all.put(stack, withSettings(stack, known.withServices(settled(stack, known))));
+      boolean isEarlier = !all.containsKey(stack) && (isFirst || known.isPrivate());
+      StackAccess next = withSettings(stack, known.withServices(settled(stack, known)));
+      all.put(stack, isEarlier ? next.with(Openings.UNDECIDED) : next);
     }
     // Once for each generation of copies of copies.
     long copies = all.values().stream().filter(it -> !it.copyOf().isEmpty()).count();
@@ -164,6 +169,10 @@ record StackRules(
             .map(key -> settings.getOrDefault(key, AccessRule.CLOSED))
             .reduce(AccessRule::and)
             .orElse(AccessRule.CLOSED);
-    return copy.and(StackAccess.of(found)).copyOf("");
+    // Its original may well have been public, so only its sites are closed.
+    StackAccess next = copy.and(StackAccess.of(found)).copyOf("");
+    return copy.isPrivate() || !found.equals(AccessRule.CLOSED)
+        ? next
+        : next.with(Openings.UNDECIDED);
   }
 }

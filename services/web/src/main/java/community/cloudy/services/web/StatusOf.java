@@ -152,10 +152,13 @@ record StatusOf(
     return services;
   }
 
-  private static ServiceSpec opened(
+  private ServiceSpec opened(
       ServiceSpec spec, String url, ServiceEndpoint endpoint, CheckPlan plan) {
     Offer offer = spec.offer();
     SortedMap<String, String> attributes = new TreeMap<>(Map.of("url", url));
+    if (made.isPrivate(spec.id())) {
+      attributes.put("guests", "no");
+    }
     return spec(spec.id(), offer.type(), offer.name(), endpoint, attributes, plan);
   }
 

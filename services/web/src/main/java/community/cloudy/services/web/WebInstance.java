@@ -404,8 +404,6 @@ public final class WebInstance
     return Stream.of(
             all.entrySet().stream().map(it -> Issue.failing(it.getKey(), it.getValue(), now)),
             acme.issues(applied.settings().publicCertificate()).stream(),
-            sites.openPorts(
-                context.containerServices(), applied.made().lodgers().allowed().keySet()),
             sites.unknownLogins(applied.made().lodgers().allowed(), access().translator()),
             sites.homeShutOut(applied.made().door(), applied.settings().home()),
             sites.refusedForms(doorkeeper.refusedForms(), applied.settings().home().nullOrigin()))

@@ -44,7 +44,9 @@ final class WebResources {
       Optional<String> stack,
       @Doc("Whether its port can be reached without the reverse proxy.") Optional<Boolean> around,
       @Doc("Where it opens on the home network, without HTTPS.") Optional<String> home,
-      @Doc("Logins in its rule that no account has yet.") Optional<List<String>> unknownLogins) {}
+      @Doc("Logins in its rule that no account has yet.") Optional<List<String>> unknownLogins,
+      @Doc("Whether the home networks open it with the app's own login alone.")
+          Optional<Boolean> ownLogin) {}
 
   record SiteAllowed(List<String> logins, List<String> groups) {
     static SiteAllowed of(Allowed rule) {
@@ -88,6 +90,7 @@ final class WebResources {
                 Access.VIEWER, "/sites", "The web sites of this node by name.", WebResources::sites)
             .answering(SiteList.class),
         AccessResource.put(),
+        AccessResource.putOwnLogin(),
         DeviceSetup.resource(),
         Resource.get(
                 Access.VIEWER,
@@ -171,7 +174,8 @@ final class WebResources {
               service.map(ContainerService::stack),
               service.map(ContainerService::isOpen),
               web.homeUrl(entry.getKey()),
-              allowed.map(web.access().translator()::unknownLogins)));
+              allowed.map(web.access().translator()::unknownLogins),
+              allowed.map(any -> web.made().lodgers().ownLogin().contains(entry.getKey()))));
     }
     return Answer.json(new SiteList(sites));
   }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import community.cloudy.containers.access.AccessRule;
 import community.cloudy.containers.access.AccessStore;
-import community.cloudy.containers.access.Openings;
 import community.cloudy.containers.activation.ContainerService;
 import community.cloudy.containers.apps.Audience;
 import community.cloudy.gossip.discovery.Announcement.Offer;
@@ -348,10 +347,19 @@ final class SiteAccessTest {
 
   private void chooseOwnLogin() {
     allow(run("wiki", "web", 80), MARIA);
-    access
-        .store()
-        .change(
-            all -> all.replaceAll((stack, it) -> it.with(Openings.NONE.withOwnLogin("web", true))));
+    access.setOwnLogin(WIKI, true);
+  }
+
+  @Test
+  void onlyAStackThatWasPrivateBeforeTheFirstRunKeepsItsPorts() {
+    settings = Map.of(run("wiki", "web", 80), MARIA, "container-shop-web", MARIA);
+    rules();
+    run("shop", "web", 81);
+    restart();
+    rules();
+
+    assertThat(access.store().get("wiki").orElseThrow().closesPorts()).isFalse();
+    assertThat(access.store().get("shop").orElseThrow().closesPorts()).isTrue();
   }
 
   @Test

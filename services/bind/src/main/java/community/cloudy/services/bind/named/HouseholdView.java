@@ -1,9 +1,9 @@
 package community.cloudy.services.bind.named;
 
-import community.cloudy.services.spi.HostNetwork;
 import community.cloudy.gossip.serf.HostAddress;
 import community.cloudy.services.bind.settings.BindSettings;
 import community.cloudy.services.spi.Catalogue;
+import community.cloudy.services.spi.HostNetwork;
 import community.cloudy.services.spi.Labels;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.carry.Delegation;

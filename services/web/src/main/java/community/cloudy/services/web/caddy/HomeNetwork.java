@@ -1,7 +1,7 @@
 package community.cloudy.services.web.caddy;
 
-import community.cloudy.services.spi.HostNetwork;
 import community.cloudy.gossip.serf.HostAddress;
+import community.cloudy.services.spi.HostNetwork;
 import community.cloudy.services.web.settings.DomainName;
 import community.cloudy.services.web.settings.HomeSettings;
 import community.cloudy.settings.Network;

@@ -2,8 +2,10 @@ package community.cloudy.services.web.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.FollowedJob;
 import community.cloudy.services.spi.cli.RequestPath;
 import community.cloudy.services.spi.cli.Terminal;
 import java.text.Normalizer;
@@ -73,6 +75,7 @@ final class WebAllowCommand implements Runnable {
     JsonNode found = found(cloudy, site);
     if (some || people || everybody) {
       set(found.path("id").asText());
+      awaitPorts(found);
       found = found(cloudy, site);
     }
     cloudy.print(found, said(found));
@@ -84,12 +87,59 @@ final class WebAllowCommand implements Runnable {
                   + login.asText()
                   + ". Correct the name, or add the account with cloudy user add.");
     }
-    if (found.has("allow") && found.path("around").asBoolean()) {
+    if (found.has("allow")) {
+      warnOfPorts(found);
+    }
+  }
+
+  /** The stack's containers are recreated, to close its ports or to open them again. */
+  private void awaitPorts(JsonNode site) {
+    if (ports(site).path("pending").asBoolean()) {
+      JsonNode unused =
+          new FollowedJob(cloudy)
+              .await(cloudy.client().post(portsPath(site), JsonNodeFactory.instance.objectNode()));
+    }
+  }
+
+  private void warnOfPorts(JsonNode site) {
+    JsonNode ports = ports(site);
+    List<String> closed = inState(ports, "closed");
+    List<String> open = inState(ports, "exposed", "exception");
+    String see = ". See: cloudy stack ports " + site.path("stack").asText();
+    if (!closed.isEmpty()) {
+      cloudy.err().println("Closed to the network: port " + String.join(", ", closed) + see);
+    }
+    if (!open.isEmpty()) {
+      cloudy.err().println("Open without the box's login: port " + String.join(", ", open) + see);
+    }
+    if (!site.has("home") && !site.path("url").asText().startsWith("https:")) {
       cloudy
           .err()
           .println(
-              "Its port is open on the network, too, where nobody is asked. Close it: cloudy app by-door STACK; in a compose.yaml of your own, write 127.0.0.1: before it.");
+              "Nobody can sign in yet. Turn on HTTPS, or run: cloudy module config web home.enabled=true");
     }
+  }
+
+  private static List<String> inState(JsonNode ports, String... states) {
+    return ports
+        .path("ports")
+        .valueStream()
+        .filter(it -> List.of(states).contains(it.path("state").asText()))
+        .map(it -> it.path("port").asText())
+        .toList();
+  }
+
+  /** A site may be no container's, or that of a single container. */
+  private JsonNode ports(JsonNode site) {
+    try {
+      return site.has("stack") ? cloudy.client().get(portsPath(site)) : MissingNode.getInstance();
+    } catch (CliException e) {
+      return MissingNode.getInstance();
+    }
+  }
+
+  private static String portsPath(JsonNode site) {
+    return new RequestPath("/v1/stacks").at(site.path("stack").asText()) + "/ports";
   }
 
   private JsonNode set(String id) {
@@ -137,7 +187,16 @@ final class WebAllowCommand implements Runnable {
     return found.get(0);
   }
 
-  private static String said(JsonNode site) {
+  static String said(JsonNode site) {
+    return site.path("own_login").asBoolean()
+        ? rule(site)
+            + ". Anybody on the home network reaches it at "
+            + site.path("home").asText()
+            + ", where only the app's own login protects it."
+        : rule(site);
+  }
+
+  private static String rule(JsonNode site) {
     String url = site.path("url").asText();
     if (!site.has("allow")) {
       return "Everybody may open " + url;

@@ -1,9 +1,11 @@
 package community.cloudy.services.web.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import community.cloudy.base.Printable;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.PasswordSource;
+import community.cloudy.services.spi.cli.RequestPath;
 import community.cloudy.services.spi.cli.Table;
 import community.cloudy.services.spi.cli.Terminal;
 import community.cloudy.services.spi.json.Json;
@@ -89,6 +91,26 @@ public final class WebCommand implements Runnable {
       }
     }
     table.print();
+  }
+
+  @Command(
+      name = "own-login",
+      description = {
+        "Opens a private app to the home network with the app's own login.",
+        "It is for televisions and other clients that cannot pass the box's login."
+      })
+  void ownLogin(
+      @Parameters(paramLabel = "SITE", description = "As in cloudy web allow.") String site,
+      @Option(names = "--off", description = "Asks for the box's login again.") boolean off) {
+    String id = WebAllowCommand.found(cloudy, site).path("id").asText();
+    JsonNode unused =
+        cloudy
+            .client()
+            .put(
+                new RequestPath(PATH + "/sites").at(id) + "/own-login",
+                JsonNodeFactory.instance.objectNode().put("enabled", !off));
+    JsonNode now = WebAllowCommand.found(cloudy, id);
+    cloudy.print(now, WebAllowCommand.said(now));
   }
 
   @Command(name = "requests", description = "Lists pending certificate signing requests.")
