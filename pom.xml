@@ -422,8 +422,6 @@
               <include>**/*Simulation.java</include>
             </includes>
             <trimStackTrace>false</trimStackTrace>
-            <!-- Tests with real parts wait more than they compute. -->
-            <forkCount>2</forkCount>
           </configuration>
         </plugin>
         <plugin>

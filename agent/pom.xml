@@ -295,8 +295,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- They start what they need for themselves, and wait for it most of the time. -->
-          <forkCount>2</forkCount>
           <!-- The dashboard's first, which takes as long as all others. -->
           <runOrder>alphabetical</runOrder>
           <classpathDependencyExcludes>
