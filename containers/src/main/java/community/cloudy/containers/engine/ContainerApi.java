@@ -108,6 +108,7 @@ public final class ContainerApi {
         container,
         grace,
         client -> client.stopContainerCmd(container).withTimeout(seconds(grace)).exec());
+    awaitRecorded(container);
   }
 
   /** Asks one to end, and kills it after the time that it was made with, ten seconds if none. */
@@ -117,6 +118,19 @@ public final class ContainerApi {
         container,
         LONGEST_GRACE,
         client -> client.stopContainerCmd(container).exec());
+    awaitRecorded(container);
+  }
+
+  /** Docker answers a stop before its list shows it. Inspecting waits for the container's lock. */
+  private void awaitRecorded(String container) {
+    try {
+      Raw unused = inspect(container, raw -> raw);
+    } catch (EngineException e) {
+      // One that was started with --rm is gone by now.
+      if (e.code() != EngineException.Code.NOT_FOUND) {
+        throw e;
+      }
+    }
   }
 
   /** Stops one like {@link #stop(String, Duration)}, and starts it. */

@@ -120,9 +120,9 @@ record Stopper(
       given.ifPresent(it -> engine.containers().stop(container.id(), it));
       Duration grace = given.isPresent() ? given.get() : stopPatiently(container.id());
       boolean inTime = System.nanoTime() - begun < grace.toNanos();
-      // Docker answers a stop before its list shows it. Inspecting waits for the container's lock.
-      int exitCode = engine.containers().inspect(container.id()).exitCode();
-      if (grace.isZero() || inTime || exitCode != KILLED) {
+      if (grace.isZero()
+          || inTime
+          || engine.containers().inspect(container.id()).exitCode() != KILLED) {
         return Optional.empty();
       }
       log.warn(
