@@ -311,6 +311,39 @@ const STEPS = {
     await page.locator('a.primary[href*="/.cloudy/open"]').waitFor();
     await access.getByText(t.access.around).waitFor({ state: 'detached' });
   },
+  /** The owner lets a program without an account in by each exception, and takes it back. */
+  async exceptions() {
+    await page.goto(`${BOX}#/stacks/of/static-site`);
+    const access = card(page, t.access.title);
+    const reads = (url, wanted) =>
+      until(
+        `${url} is ${wanted ? 'open' : 'closed'}`,
+        async () => /It works/.test(await fetched(url)) === wanted,
+        PATIENCE,
+      );
+    await access.getByText(t.access.ownLogin).click();
+    await button(access, t.access.ownLoginOn).click();
+    await button(page.getByRole('dialog'), t.access.ownLoginOn).click();
+    const [homeUrl] = /http:\S+\//.exec(await access.locator('details .remedy').innerText());
+    await reads(homeUrl, true);
+
+    await access.locator('summary', { hasText: t.access.ports }).click();
+    const keep = access.locator('[name=open]');
+    const portUrl = `http://${ADDRESS}:${await keep.getAttribute('value')}/`;
+    await reads(portUrl, false);
+    await keep.check();
+    await button(access, t.access.savePorts).click();
+    await reads(portUrl, true);
+    await access.locator('[name=open][checked]').waitFor();
+    await look('exceptions');
+
+    await button(access, t.access.ownLoginOff).click();
+    await reads(homeUrl, false);
+    await keep.uncheck();
+    await button(access, t.access.savePorts).click();
+    await access.locator('[name=open]:not([checked])').waitFor({ state: 'attached' });
+    await reads(portUrl, false);
+  },
   async alerts() {
     await openStep(t.alerts.title);
     await field(page, t.alerts.to).fill('http://10.1.2.254:8025/');

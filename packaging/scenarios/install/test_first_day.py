@@ -147,7 +147,7 @@ def restore(lan: Lan, home: Household, relative: Host) -> None:
     home.does("restore")
     home.does("relativeAgain", on=relative)
     spare.sh("cloudy module config web home.enabled=false")
-    home.does("cannotLockOut")
+    home.does("cannotLockOut", "exceptions")
     lacks(spare, "journalctl -t cloudy-box", re.findall("^Key: *(.+)", home.read("sheet"), re.M)[0])
 
 
