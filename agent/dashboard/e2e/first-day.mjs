@@ -19,10 +19,11 @@ const browser = await launch(['--no-proxy-server']);
 const session = `session${home}`;
 const page = await tab(existsSync(session) ? session : undefined);
 
-async function tab(storageState, locale = 'en') {
+async function tab(storageState, locale = 'en', userAgent = undefined) {
   const context = await browser.newContext({
     viewport: SIZES.phone,
     locale,
+    userAgent,
     reducedMotion: 'reduce',
     storageState,
   });
@@ -185,7 +186,8 @@ const STEPS = {
   relativeAgain: () => nuriaReads(read('app')),
   /** Somebody has signed in to the apps and to the dashboard, each by itself. */
   async sharedTablet() {
-    const apps = await tab();
+    // With the phone's kind of browser, signing out would end the owner's session there too.
+    const apps = await tab(undefined, 'en', 'Mozilla/5.0 (Linux; Android 10; K) Chrome/140.0');
     const dashboard = await apps.context().newPage();
     const asks = (at) => at.locator('[name=password]').waitFor();
     const enterBoth = async () => {
