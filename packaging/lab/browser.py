@@ -31,12 +31,12 @@ class Device:
         self.host, self.name_servers = host, name_servers
         self.tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
 
-    def _open(self, kind: socket.SocketKind) -> socket.socket:
+    def _open(self, kind: socket.SocketKind, address: str) -> socket.socket:
         def inside() -> socket.socket:
             with open(f"/proc/{self.host.pid}/ns/net") as network:
                 if LIBC.setns(network.fileno(), 0):
                     raise OSError(ctypes.get_errno(), "setns")
-            return socket.socket(type=kind)
+            return socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET, kind)
 
         with ThreadPoolExecutor(1) as thread:  # Only that thread changes its network.
             return thread.submit(inside).result()
@@ -45,7 +45,7 @@ class Device:
         labels = b"".join(bytes([len(it)]) + it.encode() for it in name.split("."))
         query = b"id\1\0\0\1" + bytes(6) + labels + b"\0\0\1\0\1"
         for server in self.name_servers() * 3:  # Links lose packets.
-            with self._open(socket.SOCK_DGRAM) as udp:
+            with self._open(socket.SOCK_DGRAM, server) as udp:
                 try:
                     udp.settimeout(2)
                     udp.connect((server, 53))
@@ -59,10 +59,10 @@ class Device:
             raise OSError(f"{server} does not know {name}")
         raise OSError("no DNS server answers")
 
-    def connect(self, name: str, port: int) -> socket.socket:
-        address = name if name[-1].isdigit() else self.resolve(name)
-        with self._open(socket.SOCK_STREAM) as tcp:
-            tcp.settimeout(5)
+    def connect(self, name: str, port: int, seconds: float = 5) -> socket.socket:
+        address = name if name[-1].isdigit() or ":" in name else self.resolve(name)
+        with self._open(socket.SOCK_STREAM, address) as tcp:
+            tcp.settimeout(seconds)
             tcp.connect((address, port))
             tcp.settimeout(SECONDS)
             return tcp.dup()
@@ -128,10 +128,13 @@ class Browser:
         page = self.fetch(url, Sec_Fetch_Dest="document")
         if not (page.asks_for_login and self.login):
             return page
+        return self.submit(page, "/.cloudy/login", login=self.login, password=self.password)
+
+    def submit(self, page: Page, action: str, **typed: str) -> Page:
+        """Sends a page's form, with its hidden fields."""
         hidden = re.findall('type="hidden" name="(.*?)" value="(.*?)"', page.text)
-        fields = {name: html.unescape(value) for name, value in hidden}
-        fields |= {"login": self.login, "password": self.password}
-        return self.fetch(urljoin(page.url, "/.cloudy/login"), urlencode(fields), Referer=page.url)
+        fields = {name: html.unescape(value) for name, value in hidden} | typed
+        return self.fetch(urljoin(page.url, action), urlencode(fields), Referer=page.url)
 
     def api(self, node: str, path: str, body: object = None, method: str = "") -> Any:
         """Calls the API at a node's URL, as the dashboard does."""
