@@ -88,10 +88,13 @@ class Home:
         for login, role in ROLES.items():
             self.attic.sh(f"cloudy user add {login} --role {role} --password-file password")
         if self.has_app("tenant"):
-            offer = "cloudy hosting offer --compose --memory 1g --cpus 2 --disk 768m"
-            total = "--total-memory 1g --total-cpus 2 --total-disk 768m"
-            until("attic offers hosting", lambda: self.attic.sh(f"{offer} {total}"))
-            until("the tenant logs in", lambda: self.people["maria"].api(f"https://{NODE}", "/v1/stacks"))
+            self.offer_hosting()
+
+    def offer_hosting(self) -> None:
+        offer = "cloudy hosting offer --compose --memory 1g --cpus 2 --disk 768m"
+        total = "--total-memory 1g --total-cpus 2 --total-disk 768m"
+        until("attic offers hosting", lambda: self.attic.sh(f"{offer} {total}"))
+        until("the tenant logs in", lambda: self.people["maria"].api(f"https://{NODE}", "/v1/stacks"))
 
     def has_app(self, value: str) -> bool:
         return any(value in app for app in self.plan.apps)
