@@ -123,6 +123,13 @@ export function row(within, text) {
   return within.locator('tr, li').filter({ hasText: text });
 }
 
+/** Opens somebody's row under People, and returns it. */
+export async function person(page, name) {
+  const one = page.locator('.people > li', { has: page.getByText(name, { exact: true }) });
+  await one.locator('summary').click();
+  return one;
+}
+
 /** Opens Advanced on an app's page. */
 export async function advanced(page) {
   await page.locator('.advanced > details:not([open]) > summary').click();

@@ -1,5 +1,14 @@
 /** What the node answers. TypesReferenceTest writes this file from the API's records. */
 
+export interface AccessList {
+  /** Local accounts first, then by login; no removed ones. */
+  people: PersonAccess[];
+  /** How many match, also beyond the limit. */
+  total: number;
+  /** The public ones, and those that any of these people may open. */
+  sites: ListedSite[];
+}
+
 export interface Account {
   /** The login that rules and apps know; no other account ever gets it. */
   name: string;
@@ -938,6 +947,17 @@ export interface LeftOutApp {
   reason: string;
 }
 
+export interface ListedSite {
+  id: string;
+  title: string;
+  /** Whether it opens without a login. */
+  everybody: boolean;
+  /** Whose site it is, if it runs in a container. */
+  stack?: string;
+  /** A `data:` URL. */
+  icon?: string;
+}
+
 export interface LoginDelay {
   /** What waits: one wrong password that a device repeats, an account, or an address. */
   scope: 'password' | 'account' | 'address';
@@ -1141,6 +1161,16 @@ export interface OwnSites {
   sites: SiteLink[];
   /** Whether the account has ever opened an app. */
   opened_app: boolean;
+}
+
+export interface PersonAccess {
+  account: Account;
+  /** The name that apps show; may be empty. */
+  display: string;
+  /** The ids of the private sites that the account may open. */
+  sites: string[];
+  /** Whether LDAP groups, which the node learns at a login, may open further sites. */
+  groups_unknown: boolean;
 }
 
 /** RFC 9457. */

@@ -1,6 +1,7 @@
 /** What the node answers, by the names that the pages use. */
 
 export type {
+  AccessList,
   Account,
   AdoptedStack,
   Agent,
@@ -52,7 +53,9 @@ export type {
   InstalledStack as Installed,
   Invited,
   Job,
+  ListedSite,
   LoginDelay,
+  PersonAccess,
   Member,
   Module,
   ModulePackages,

@@ -1,11 +1,13 @@
 // Behind the padlock: passkeys and codes, passwords for devices, a name on the Internet.
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { before, describe, it } from 'node:test';
-import { button, card, field, goTo, row, signIn, sure, visit } from '../browser.mjs';
+import { button, card, field, goTo, person, row, signIn, sure, visit } from '../browser.mjs';
 import { run, until } from '../community.mjs';
 import { apply, openSettings, turnOn } from '../forms.mjs';
-import { closed, looked, open, stage } from '../stage.mjs';
+import { webServer } from '../parts.mjs';
+import { closed, looked, open, openSignedOut, PEOPLE, stage } from '../stage.mjs';
 import { words } from '../words.mjs';
 
 const NAME = 'attic.cloudy.internal';
@@ -195,6 +197,56 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
     await page.reload();
     assert.equal(await shop.count(), 0);
     await stage.attic.cloudy('web', 'allow', 'shop', '--people');
+    await closed(page);
+  });
+
+  it('lists under People what each person can open', async () => {
+    const { attic } = stage;
+    const roles = { tia: 'guest', biel: 'guest', hug: 'tenant', cesc: 'guest' };
+    for (const [name, role] of Object.entries(roles))
+      await attic.call('POST', '/v1/users', { name, role, password: PASSWORD });
+    await attic.call('PUT', '/v1/users/cesc/locked', { locked: true });
+    const closeToFamily = async (name, ...rule) => {
+      const { port, stop } = await webServer(join(stage.folder, name));
+      stage.parts.push({ stop });
+      await attic.announce(name, port);
+      await until('it is closed', () => attic.cloudy('web', 'allow', name.toLowerCase(), ...rule));
+    };
+    await closeToFamily('Chess', 'biel');
+    await closeToFamily('Minutes', '--group', 'cn=ops,dc=example,dc=org');
+    for (const login of [PEOPLE.operator, PEOPLE.viewer]) {
+      const theirs = await openSignedOut();
+      await signIn(theirs, login, PEOPLE.password);
+      await closed(theirs);
+    }
+
+    const page = await open({ at: 'people' });
+    const opens = (login, titles) =>
+      until(`${login} opens [${titles}]`, async () => {
+        const shown = await row(page, new RegExp(login, 'i')).locator('.site').allInnerTexts();
+        assert.deepEqual(
+          shown.map((text) => text.split('\n').at(-1)),
+          titles,
+        );
+        return true;
+      });
+    await opens('biel', ['Chess', 'Shop']);
+    const biel = await person(page, 'biel');
+    await button(biel, people.friend).click();
+    await opens('biel', ['Chess']);
+    await opens('^tia', ['Shop']);
+    await opens('^hug', []);
+    await opens('^cesc', []);
+    await opens(PEOPLE.operator, ['Minutes', 'Shop']);
+    await opens(`${PEOPLE.viewer}.*${people.meansOf.ldap}|${people.meansOf.ldap}.*${PEOPLE.viewer}`, ['Shop']);
+    assert.equal(await button(page, people.lock).count(), 1, 'only the open row has actions');
+    await look(page, 'people');
+    await button(biel, people.family).click();
+    await opens('biel', ['Chess', 'Shop']);
+    for (const name of ['chess', 'minutes']) {
+      await attic.cloudy('web', 'allow', name, '--everybody');
+      await attic.call('DELETE', `/v1/announcements/website-${name}`);
+    }
     await closed(page);
   });
 

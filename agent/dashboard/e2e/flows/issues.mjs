@@ -1,10 +1,17 @@
 // The doctor, alerts, Home, module health and metrics, on a node with nothing wrong but what is broken here.
 import assert from 'node:assert/strict';
-import { chmodSync, existsSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  chmodSync,
+  existsSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { after, before, describe, it } from 'node:test';
-import { button, card, field, goTo, sure, visit } from '../browser.mjs';
+import { button, card, field, goTo, row, sure, visit } from '../browser.mjs';
 import { Agent, cloudy, freePorts, until } from '../community.mjs';
 import { looked, stage } from '../stage.mjs';
 import { words } from '../words.mjs';
@@ -65,6 +72,9 @@ async function allSay(subjects, modules, text) {
   assert.equal(await page.getByText(t.needsNothing).count(), subjects.length ? 0 : 1);
 }
 
+// Home would offer the disk that an earlier flow has plugged in.
+const options = () => `-Dcloudy.pace=30 -Dcloudy.devices=${barn.folder}/devices`;
+
 const allWell = () => allSay([], [], t.needsNothing);
 
 describe(
@@ -103,9 +113,7 @@ describe(
           web: { enabled: true, http_port: ports.http, https_port: ports.https },
         },
       });
-      // Home would offer the disk that an earlier flow has plugged in.
-      const options = `-Dcloudy.pace=30 -Dcloudy.devices=${barn.folder}/devices`;
-      await barn.start(options);
+      await barn.start(options());
       page = await visit(stage.browser, barn, { locale: 'ca', size: 'phone' });
       rmSync(`${barn.folder}/state/auth/first-admin-password`);
       await page.reload();
@@ -188,6 +196,34 @@ describe(
       await allSay(['permissions'], [], 'gossip.key');
       await card(page, t.needs).getByRole('button').click();
       await allWell();
+    });
+
+    it('has the guests of an earlier release, until the owner confirms each', async () => {
+      const { people, remedies } = words('ca');
+      await barn.stop();
+      // An earlier release stored only such lines.
+      const users = `${barn.folder}/state/auth/users`;
+      const [admin] = /^admin:.*\n/m.exec(readFileSync(users, 'utf8'));
+      for (const name of ['avia', 'quim'])
+        appendFileSync(users, admin.replace('admin', name).replace(':admin:', ':guest:'));
+      await barn.start(options());
+      await page.reload();
+      await card(page, t.needs).getByRole('link', { name: remedies.confirmGuests }).click();
+      await page.getByText(people.confirmHow).waitFor();
+      await looked(page, 'people-confirm', 'desk');
+      await page.setViewportSize({ width: 360, height: 740 });
+      await looked(page, 'people-confirm', 'phone');
+      await button(row(page, 'avia'), people.family).click();
+      await button(row(page, 'quim'), people.friend).click();
+      await page.getByText(people.confirmHow).waitFor({ state: 'detached' });
+      const { accounts } = await barn.get('/v1/accounts');
+      assert.deepEqual(
+        accounts.filter((one) => one.family).map((one) => one.name),
+        ['admin', 'avia'],
+      );
+      await goTo(page, '');
+      await allWell();
+      await page.setViewportSize({ width: 1440, height: 900 });
     });
 
     it('is sent in the language that the owner chooses', async () => {

@@ -1,7 +1,7 @@
 // What people do most, by the keyboard alone; `stacks` and `apps` have what needs an engine.
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { card, goTo, row } from '../browser.mjs';
+import { button, card, goTo, row } from '../browser.mjs';
 import { fill, fromTop, named, press, reach } from '../keys.mjs';
 import { closed, open, openSignedOut, stage } from '../stage.mjs';
 import { words } from '../words.mjs';
@@ -68,9 +68,9 @@ describe('the keyboard alone', () => {
     const user = row(page, 'quim');
     await user.getByText(t.roles.viewer).waitFor();
     await fromTop(page);
-    // The last in the table: backwards from the form.
-    await reach(page, words('ca').common.name);
-    await reach(page, t.remove, 'Shift+Tab');
+    await press(page, await user.locator('summary').textContent());
+    await button(user, t.remove).waitFor();
+    await reach(page, t.remove);
     await page.keyboard.press('Enter');
     const dialog = page.getByRole('dialog');
     await dialog.getByText(t.removeLoses('quim')).waitFor();

@@ -1,7 +1,7 @@
 // Users, tokens and what was changed.
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { button, card, goTo, row, signIn, sure } from '../browser.mjs';
+import { button, card, goTo, person, row, signIn, sure } from '../browser.mjs';
 import { closed, looked, PEOPLE, open, openSignedOut, stage } from '../stage.mjs';
 import { words } from '../words.mjs';
 
@@ -17,7 +17,7 @@ describe('users of this node', () => {
     await form.getByLabel(t.role).selectOption('operator');
     await form.getByLabel(t.password).fill(FIRST);
     await button(form, t.add).click();
-    const user = row(page, 'joana');
+    const user = await person(page, 'joana');
     await user.getByText(t.roles.operator).waitFor();
     await button(user, t.change).click();
     await user.getByLabel(t.newPassword).fill(SECOND);
@@ -37,7 +37,7 @@ describe('users of this node', () => {
     await theirs.getByLabel(words('es').common.showTyped).check();
     await theirs.locator('input[name=password][type=text]').waitFor();
     await button(user, t.unlock).click();
-    await user.getByText(t.active).waitFor();
+    await user.getByText(t.locked, { exact: true }).waitFor({ state: 'detached' });
     await signIn(theirs, 'Joàna', SECOND);
     await sure(page, button(user, t.remove), t.remove, t.removeLoses('joana'));
     await user.waitFor({ state: 'detached' });
@@ -130,7 +130,7 @@ describe('people who are invited', () => {
     await first.getByText(t.noApps).waitFor();
 
     await page.reload();
-    const user = row(page, 'neus');
+    const user = await person(page, 'Neus');
     await button(user, t.forgotten).click();
     const again = await accept(`${await codeIn(user)}/neus`, SECOND);
     await first.getByRole('link', { name: t.me }).click();
@@ -162,13 +162,14 @@ describe(
       await signIn(theirs, PEOPLE.viewer, PEOPLE.password);
       const page = await open({ at: 'people/users' });
       const user = row(page, PEOPLE.viewer).filter({ hasText: t.meansOf.ldap });
+      await user.locator('summary').click();
       await button(user, t.lock).click();
       await button(theirs, app.signIn).waitFor();
       await looked(page, 'people/users-locked', 'desk');
       await page.setViewportSize({ width: 390, height: 844 });
       await looked(page, 'people/users-locked', 'phone');
       await button(user, t.unlock).click();
-      await user.getByText(t.active).waitFor();
+      await user.getByText(t.locked).waitFor({ state: 'detached' });
       await closed(theirs, /401/);
       await closed(page);
     });

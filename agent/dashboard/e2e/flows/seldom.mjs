@@ -235,10 +235,12 @@ const TASKS = {
     },
   ],
   'help with a forgotten password': [
-    2,
+    3,
     async (hand, page) => {
       await hand.go(t.app.pages.people);
-      await hand.press(button(row(page, 'pere').first(), t.people.forgotten));
+      await hand.press(row(page, 'pere').first().locator('summary'));
+      await hand.look('people');
+      await hand.press(button(page, t.people.forgotten));
       await page.locator('.invitation').waitFor();
     },
   ],

@@ -85,7 +85,7 @@ const TASKS = {
       await hand.write(field(form, t.common.name), 'rosa');
       await hand.write(field(form, t.people.password), 'a long enough password 7');
       await hand.press(button(form, t.people.add));
-      await row(page, 'rosa').getByText(t.people.active).waitFor();
+      await row(page, 'rosa').getByText(t.people.family).waitFor();
     },
   ],
   'see who changed what': [

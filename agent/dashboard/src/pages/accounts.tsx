@@ -1,236 +1,182 @@
-/** For admins: all accounts, local and from LDAP, and what can be done to each. */
-import { useRef, useState } from 'preact/hooks';
+/** For admins: one row a person, local or from LDAP, with the apps that they can open. */
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { call, path } from '../api';
 import { common } from '../common.lang';
-import { useLive } from '../live';
+import { ofModule, useLive } from '../live';
 import { plain } from '../plain';
-import { said } from '../said';
 import { ROLES } from '../session';
-import type { Account, UserInvited, UserRemoved } from '../types';
-import { ask, Await, Button, Card, Field, State, Table, toast } from '../ui';
+import type { AccessList, Account, ListedSite, PersonAccess } from '../types';
+import { Await, Button, Card, Field, Search, State } from '../ui';
 import { PasswordField } from '../ui/password';
+import { Picture } from '../ui/tile';
+import { AccountActions, FamilyChoice } from './accountactions';
 import { FactorRules } from './factors';
-import { invite, Invited, InviteUser } from './inviteuser';
+import { InviteUser } from './inviteuser';
 import { people } from './people.lang';
-import { ProfileForm } from './profile';
-import { profile } from './profile.lang';
 
 /** A directory may have thousands of people. */
 const SHOWN = 100;
+const TYPING_MILLIS = 200;
+
+type Reload = () => Promise<void>;
 
 export function Users() {
   const t = people();
-  const live = useLive<{ accounts: Account[] }>('/v1/accounts');
+  const [typed, setTyped] = useState<string>();
   const [wanted, setWanted] = useState('');
-  const matches = (one: Account) =>
-    !one.removed && `${one.name} ${one.logs_in_as}`.includes(wanted.trim().toLowerCase());
+  useEffect(() => {
+    const timer = setTimeout(() => setWanted(typed?.trim() ?? ''), TYPING_MILLIS);
+    return () => clearTimeout(timer);
+  }, [typed]);
+  const live = useLive<AccessList>(
+    `/v1/access-list?limit=${SHOWN}${wanted && path`&q=${wanted}`}`,
+    ofModule('web'),
+  );
+  return (
+    <div class="grid">
+      <Card title={t.users} wide>
+        {(typed !== undefined || (live.value?.total ?? 0) > SHOWN) && (
+          <Search label={t.find(SHOWN)} words={typed ?? ''} change={setTyped} />
+        )}
+        <Await live={live}>{(list) => <Rows list={list} reload={live.reload} />}</Await>
+      </Card>
+      <InviteUser roles={ROLES} />
+      <AddUser reload={live.reload} />
+      <FactorRules />
+    </div>
+  );
+}
+
+function Rows({ list, reload }: { list: AccessList; reload: Reload }) {
+  const t = people();
+  const sites = [...list.sites].sort((a, b) => a.title.localeCompare(b.title));
+  const open = sites.filter((site) => site.everybody);
+  return (
+    <>
+      <p class="dim">{list.total > 0 ? t.usersLead : t.nobodyFound}</p>
+      {list.people.some((one) => one.account.unconfirmed) && <p class="waits">{t.confirmHow}</p>}
+      <ul class="people">
+        {list.people.map((one) => (
+          <Row
+            key={one.account.name}
+            person={one}
+            sites={sites.filter((site) => one.sites.includes(site.id))}
+            reload={reload}
+          />
+        ))}
+      </ul>
+      {open.length > 0 && (
+        <p class="sites">
+          <span class="dim">{t.forEverybody}</span>
+          <Sites sites={open} />
+        </p>
+      )}
+    </>
+  );
+}
+
+function Row({
+  person,
+  sites,
+  reload,
+}: {
+  person: PersonAccess;
+  sites: ListedSite[];
+  reload: Reload;
+}) {
+  const t = people();
+  const { account, display } = person;
+  const [open, setOpen] = useState(false);
+  const login = account.logs_in_as;
+  const name = display || account.name;
+  const about = [
+    kindOf(account),
+    account.tenant && account.role !== 'tenant' && t.tenant,
+    account.ldap && t.meansOf['ldap'],
+    // Namesakes differ only in the name that rules know them by.
+    name !== account.name && plain(account.name),
+    login !== account.name && t.signsInAs(plain(login)),
+  ];
+  return (
+    <li>
+      <details onToggle={(event) => setOpen(event.currentTarget.open)}>
+        <summary>
+          <span class="who">
+            <strong>{plain(name)}</strong>
+            <small>{about.filter(Boolean).join(' · ')}</small>
+          </span>
+          <span class="sites">
+            {account.locked || account.excluded ? (
+              <State state="failed" word={account.locked ? t.locked : t.excluded} />
+            ) : sites.length > 0 ? (
+              <Sites sites={sites} />
+            ) : (
+              <span class="dim">{t.noPrivateApps}</span>
+            )}
+          </span>
+        </summary>
+        {open && (
+          <div class="actions">
+            {person.groups_unknown && <p class="dim">{t.groupsUnknown}</p>}
+            {account.role === 'guest' && !account.unconfirmed && (
+              <FamilyChoice user={account} reload={reload} />
+            )}
+            <AccountActions user={account} reload={reload} />
+          </div>
+        )}
+      </details>
+      {account.unconfirmed && <FamilyChoice user={account} reload={reload} />}
+    </li>
+  );
+}
+
+function kindOf({ role, friend, unconfirmed }: Account): string {
+  const t = people();
+  if (role !== 'guest') return t.roles[role];
+  return unconfirmed ? t.unconfirmed : friend ? t.friend : t.family;
+}
+
+function Sites({ sites }: { sites: ListedSite[] }) {
+  return (
+    <>
+      {sites.map(({ id, title, stack, icon }) => (
+        <span class="site" key={id}>
+          <Picture name={stack ?? id} title={title} src={icon} size="s" />
+          {plain(title)}
+        </span>
+      ))}
+    </>
+  );
+}
+
+function AddUser({ reload }: { reload: Reload }) {
+  const t = people();
   const form = useRef<HTMLFormElement>(null);
   const add = async () => {
     if (!form.current!.reportValidity()) return;
     const data = new FormData(form.current!);
     await call('POST', '/v1/users', Object.fromEntries(data));
     form.current?.reset();
-    await live.reload();
-  };
-  return (
-    <div class="grid">
-      <Card title={t.users} wide>
-        <p class="dim">{t.usersLead}</p>
-        {(live.value?.accounts.length ?? 0) > SHOWN && (
-          <Field label={t.find(SHOWN)}>
-            <input type="search" onInput={(event) => setWanted(event.currentTarget.value)} />
-          </Field>
-        )}
-        <Await live={live}>
-          {({ accounts }) => (
-            <Table
-              caption={t.users}
-              rows={accounts.filter(matches).slice(0, SHOWN)}
-              id={(user) => user.name}
-              columns={[
-                { title: common().name, cell: (user) => <Name user={user} /> },
-                {
-                  title: t.role,
-                  cell: (user) =>
-                    t.roles[user.role] +
-                    (user.friend ? ` · ${t.friend}` : '') +
-                    (user.tenant && user.role !== 'tenant' ? ` · ${t.tenant}` : ''),
-                },
-                {
-                  title: common().state,
-                  cell: (user) => (
-                    <State
-                      state={user.locked || user.excluded ? 'failed' : 'ok'}
-                      word={user.locked ? t.locked : user.excluded ? t.excluded : t.active}
-                    />
-                  ),
-                },
-                {
-                  title: common().actions,
-                  cell: (user) => <UserActions user={user} reload={live.reload} />,
-                },
-              ]}
-            />
-          )}
-        </Await>
-      </Card>
-      <InviteUser roles={ROLES} />
-      <Card title={t.add}>
-        <form ref={form} onSubmit={(event) => event.preventDefault()}>
-          <Field label={common().name}>
-            <input name="name" required autocomplete="off" autocapitalize="none" />
-          </Field>
-          <Field label={t.role}>
-            <select name="role">
-              {ROLES.map((one) => (
-                <option value={one}>{t.roles[one]}</option>
-              ))}
-            </select>
-          </Field>
-          <PasswordField label={t.password} autocomplete="new-password" />
-          <Button kind="primary" type="submit" onClick={add}>
-            {t.add}
-          </Button>
-        </form>
-      </Card>
-      <FactorRules />
-    </div>
-  );
-}
-
-function Name({ user }: { user: Account }) {
-  const t = people();
-  return (
-    <span>
-      {plain(user.name)}
-      {user.logs_in_as !== user.name && (
-        <span class="dim"> · {t.signsInAs(plain(user.logs_in_as))}</span>
-      )}
-      {user.ldap && <span class="dim"> · {t.meansOf['ldap']}</span>}
-    </span>
-  );
-}
-
-function RoleForm({ user, close }: { user: Account; close: () => Promise<void> }) {
-  const t = people();
-  const [role, setRole] = useState<string>(user.role);
-  const [tenant, setTenant] = useState(user.tenant);
-  const [friend, setFriend] = useState(user.friend);
-  const save = async () => {
-    await call('PUT', path`/v1/users/${user.name}/role`, { role });
-    if (role !== 'tenant' && tenant !== user.tenant)
-      await call('PUT', path`/v1/users/${user.name}/tenant`, { tenant });
-    if (role === 'guest' && (friend !== user.friend || role !== user.role))
-      await call('PUT', path`/v1/users/${user.name}/friend`, { friend });
-    await close();
-  };
-  return (
-    <div class="row">
-      <select
-        aria-label={t.role}
-        value={role}
-        onChange={(event) => setRole(event.currentTarget.value)}
-      >
-        {ROLES.map((one) => (
-          <option value={one}>{t.roles[one]}</option>
-        ))}
-      </select>
-      {role === 'guest' && (
-        <label class="tick">
-          <input
-            type="checkbox"
-            checked={friend}
-            onChange={(event) => setFriend(event.currentTarget.checked)}
-          />
-          {t.friend}
-        </label>
-      )}
-      <label class="tick">
-        <input
-          type="checkbox"
-          checked={tenant || role === 'tenant'}
-          disabled={role === 'tenant'}
-          onChange={(event) => setTenant(event.currentTarget.checked)}
-        />
-        {t.tenant}
-      </label>
-      <Button kind="primary" onClick={save}>
-        {common().save}
-      </Button>
-      <Button onClick={close}>{common().cancel}</Button>
-    </div>
-  );
-}
-
-function UserActions({ user, reload }: { user: Account; reload: () => Promise<void> }) {
-  const t = people();
-  const [open, setOpen] = useState(false);
-  const [choosing, setChoosing] = useState(false);
-  const [naming, setNaming] = useState(false);
-  const [invited, setInvited] = useState<UserInvited>();
-  const password = useRef<HTMLInputElement>(null);
-  const change = async () => {
-    if (!password.current!.reportValidity()) return;
-    await call('PUT', path`/v1/users/${user.name}/password`, { password: password.current!.value });
-    setOpen(false);
-    toast(t.changed);
-  };
-  const lock = async () => {
-    await call('PUT', path`/v1/users/${user.name}/locked`, { locked: !user.locked });
     await reload();
   };
-  const remove = async () => {
-    if (await ask(t.remove, t.removeLoses(user.name), t.remove)) {
-      const left = await call<UserRemoved>('DELETE', path`/v1/users/${user.name}`);
-      if (left.hosting) toast(said(left.hosting, left.hosting_said), 'bad');
-      await reload();
-    }
-  };
-  const lockButton = <Button onClick={lock}>{user.locked ? t.unlock : t.lock}</Button>;
-  const profileButton = <Button onClick={() => setNaming(true)}>{profile().title}</Button>;
-  if (naming)
-    return (
-      <ProfileForm
-        at={path`/v1/users/${user.name}/profile`}
-        ldap={user.ldap}
-        close={() => setNaming(false)}
-      />
-    );
-  // The directory decides everything else about its people.
-  if (user.ldap)
-    return (
-      <div class="row">
-        {profileButton}
-        {lockButton}
-      </div>
-    );
-  if (choosing)
-    return <RoleForm user={user} close={() => reload().then(() => setChoosing(false))} />;
   return (
-    <div class="row">
-      {open ? (
-        <>
-          <PasswordField input={password} autocomplete="new-password" label={t.newPassword} />
-          <Button kind="primary" onClick={change}>
-            {common().save}
-          </Button>
-          <Button onClick={() => setOpen(false)}>{common().cancel}</Button>
-        </>
-      ) : (
-        <>
-          <Button onClick={() => setOpen(true)}>{t.change}</Button>
-          <Button onClick={async () => setInvited(await invite({ login: user.name }))}>
-            {t.forgotten}
-          </Button>
-          <Button onClick={() => setChoosing(true)}>{t.changeRole}</Button>
-          {profileButton}
-          {lockButton}
-          <Button kind="danger" onClick={remove}>
-            {t.remove}
-          </Button>
-          {invited && <Invited invited={invited} />}
-        </>
-      )}
-    </div>
+    <Card title={t.add}>
+      <form ref={form} onSubmit={(event) => event.preventDefault()}>
+        <Field label={common().name}>
+          <input name="name" required autocomplete="off" autocapitalize="none" />
+        </Field>
+        <Field label={t.role}>
+          <select name="role">
+            {ROLES.map((one) => (
+              <option value={one}>{t.roles[one]}</option>
+            ))}
+          </select>
+        </Field>
+        <PasswordField label={t.password} autocomplete="new-password" />
+        <Button kind="primary" type="submit" onClick={add}>
+          {t.add}
+        </Button>
+      </form>
+    </Card>
   );
 }

@@ -17,6 +17,7 @@ export const remedies = texts(
     startTlsLoses: 'If the directory offers no StartTLS, only accounts of this box can sign in.',
     restartLoses: 'Cloudy restarts, which takes a few seconds. Your apps keep running.',
     restarts: 'Restarting…',
+    confirmGuests: 'Confirm guests',
     askAdmin: 'An admin can fix this.',
     key: 'The community’s key',
     newKey:
@@ -49,6 +50,7 @@ export const remedies = texts(
       'Si el directori no ofereix StartTLS, només podran entrar els comptes d’aquest equip.',
     restartLoses: 'Cloudy es reinicia en pocs segons. Les aplicacions continuen funcionant.',
     restarts: 'S’està reiniciant…',
+    confirmGuests: 'Confirma els convidats',
     askAdmin: 'Un administrador ho pot arreglar.',
     key: 'Clau de la comunitat',
     newKey:
@@ -81,6 +83,7 @@ export const remedies = texts(
       'Si el directorio no ofrece StartTLS, solo podrán entrar las cuentas de este equipo.',
     restartLoses: 'Cloudy se reinicia en pocos segundos. Las aplicaciones siguen funcionando.',
     restarts: 'Reiniciando…',
+    confirmGuests: 'Confirmar invitados',
     askAdmin: 'Un administrador puede arreglarlo.',
     key: 'Clave de la comunidad',
     newKey: 'Es nueva: cópiela para los demás equipos. Si la comunidad ya tiene una, ponga esa.',

@@ -70,6 +70,8 @@ export function pressFor(check: Check, again: () => Promise<void>): ComponentChi
       return Object.hasOwn(rooms, 'time') ? (
         <Way to={['modules', 'time']} word={t.clock} />
       ) : undefined;
+    case 'family-unconfirmed':
+      return <Way to={['people', 'users']} word={t.confirmGuests} />;
     case 'password-repeated':
       return <Way to={['people', 'sessions']} word={details} />;
     case 'config-first-password':

@@ -1,6 +1,7 @@
 package community.cloudy.auth;
 
 import community.cloudy.auth.AccountMarks.Mark;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,17 @@ record AccountCredentials(
     logins.addAll(signIn.devices().ownersAndIssuers());
     logins.addAll(invites.issuers());
     return logins;
+  }
+
+  /** A device may be remembered for months, so later logins replace what it knows. */
+  Map<String, Set<String>> lastGroups() {
+    Map<String, Set<String>> groups = new HashMap<>();
+    sessions
+        .remembered()
+        .forEach(it -> groups.put(it.session().person().login(), it.session().units()));
+    groups.putAll(signIn.login().offline().units());
+    sessions.list().forEach(it -> groups.put(it.person().login(), it.units()));
+    return groups;
   }
 
   void noteIssued(String login, Runnable withdraw) {

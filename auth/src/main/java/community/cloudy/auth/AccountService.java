@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -127,6 +128,14 @@ public final class AccountService implements AutoCloseable {
         .map(Account::login)
         .sorted()
         .toList();
+  }
+
+  /**
+   * Returns people's LDAP groups as of their last login, by login, without asking the directory. It
+   * lacks whoever has neither a session nor an offline login.
+   */
+  public Map<String, Set<String>> lastGroups() {
+    return credentials.lastGroups();
   }
 
   /** Returns people's display names and mail addresses. */

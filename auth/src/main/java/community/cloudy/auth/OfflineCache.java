@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -252,6 +253,13 @@ public final class OfflineCache {
     hashing.remove(name.text());
     Optional<Entry> entry = Optional.ofNullable(entries.get(name.text()));
     forgetAccount(entry.map(found -> found.person().login()).orElse(name.text()));
+  }
+
+  /** Returns the groups that the directory named last, by login. */
+  synchronized Map<String, Set<String>> units() {
+    return entries.values().stream()
+        .sorted(Comparator.comparing(Entry::since))
+        .collect(Collectors.toMap(it -> it.person().login(), Entry::units, (old, last) -> last));
   }
 
   synchronized List<Person> people() {

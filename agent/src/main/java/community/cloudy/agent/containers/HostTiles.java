@@ -1,6 +1,7 @@
 package community.cloudy.agent.containers;
 
 import community.cloudy.base.RefusedException;
+import community.cloudy.containers.activation.ContainerService;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.apps.Field;
 import community.cloudy.containers.apps.FieldKind;
@@ -32,11 +33,15 @@ public record HostTiles(ContainerHost host) implements AppTiles {
 
   @Override
   public Tile of(String site) {
+    return stackOf(site).map(this::ofStack).orElse(Tile.PLAIN);
+  }
+
+  /** Returns the stack that serves the site with that id. */
+  public Optional<String> stackOf(String site) {
     return host.services().stream()
         .filter(it -> it.spec().id().equals(site))
         .findFirst()
-        .map(it -> ofStack(it.stack()))
-        .orElse(Tile.PLAIN);
+        .map(ContainerService::stack);
   }
 
   /** Returns that of a stack; reads the disk. */

@@ -276,12 +276,19 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
 
   private List<Visitor> active(Account.Origin origin) {
     return people.accounts().list().stream()
-        .filter(it -> it.origin() == origin && it.state() == Account.State.ACTIVE)
+        .filter(it -> it.origin() == origin)
+        .flatMap(it -> asVisitor(it, Set.of()).stream())
+        .toList();
+  }
+
+  /** Returns an account as rules would see it after a login; empty unless it is active. */
+  public Optional<Visitor> asVisitor(Account account, Set<String> units) {
+    return Optional.of(account)
+        .filter(it -> it.state() == Account.State.ACTIVE)
         .map(
             it ->
                 new Visitor(
-                    it.login(), "", groupsAtSites(it, it.role(), Set.of()), Instant.EPOCH, id(it)))
-        .toList();
+                    it.login(), "", groupsAtSites(it, it.role(), units), Instant.EPOCH, id(it)));
   }
 
   @Override

@@ -79,6 +79,24 @@ final class PeopleApiTest {
   }
 
   @Test
+  void theAccessListFindsPeopleAndItsLimitKeepsThoseToConfirm() throws IOException {
+    rig.people().accounts().add("Núria Puig", Role.GUEST, Secret.of("correct horse"));
+    add("gone");
+    admin.send("DELETE", "/v1/users/gone", "");
+    // As an earlier release made them.
+    rig.people().users().add("zoe", Role.GUEST, Secret.of("long enough"));
+
+    JsonNode two = admin.get("/v1/access-list?limit=2").json();
+    JsonNode found = admin.get("/v1/access-list?q=NURIA%20p").json();
+
+    assertThat(two.findValuesAsText("name")).containsExactly("nuria-puig", "zoe");
+    assertThat(two.path("total").asInt()).isEqualTo(3);
+    assertThat(found.findValuesAsText("display")).containsExactly("Núria Puig");
+    assertThat(admin.get("/v1/access-list?limit=0").status()).isEqualTo(400);
+    assertThat(rig.tcp(Role.OPERATOR).get("/v1/access-list").status()).isEqualTo(403);
+  }
+
+  @Test
   void anotherPasswordEndsTheSessions() throws IOException {
     add("maria");
     String cookie = cookie("maria", "correct horse");

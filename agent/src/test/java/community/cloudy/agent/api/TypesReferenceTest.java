@@ -27,6 +27,7 @@ final class TypesReferenceTest {
       List.of(
           "AccountList",
           "AdoptedStack",
+          "AccessList",
           "Agent",
           "AgreementList",
           "AlertRecipients",

@@ -236,6 +236,16 @@ final class LdapSettingsTest {
   }
 
   @Test
+  void theGroupsOfTheLastLoginAreKnownWithoutASessionOrTheDirectory() throws Exception {
+    restart(settings("", "guest: ['*']"));
+    node.logIn("maria");
+    ldap.shutDown(true);
+
+    assertThat(node.accounts.lastGroups()).containsOnlyKeys("maria");
+    assertThat(node.accounts.lastGroups().get("maria")).contains("cn=friends,o=valley");
+  }
+
+  @Test
   void aGuestOfTheDirectoryCanBeTakenOutOfTheFamily() throws Exception {
     restart(settings("", "guest: ['*']"));
     node.accounts.setFriend("joan", true);

@@ -11,11 +11,9 @@ import community.cloudy.agent.modules.HostPeople;
 import community.cloudy.auth.Sessions;
 import community.cloudy.containers.apps.FrontDoor;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
-import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.services.spi.AppTiles;
 import community.cloudy.services.spi.SiteDirectory;
 import community.cloudy.services.spi.json.Doc;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,13 +36,9 @@ record OwnSitesEndpoint(Node node, Blocking blocking) {
 
   CompletableFuture<Reply> list(Call call) {
     Caller caller = call.caller();
+    List<SiteDirectory.SiteLink> unnamed = caller.isTenant() ? List.of() : openApps(node);
     Map<String, String> open = new TreeMap<>();
-    List<SiteDirectory.SiteLink> unnamed = new ArrayList<>();
-    for (ServiceSpec app : caller.isTenant() ? List.<ServiceSpec>of() : openApps()) {
-      String url = url(app.offer().endpoints().get(0));
-      open.put(app.id(), url);
-      unnamed.add(new SiteDirectory.SiteLink(app.offer().name(), url, app.id()));
-    }
+    unnamed.forEach(it -> open.put(it.id(), it.url()));
     List<SiteDirectory.SiteLink> links =
         node.modules().atWork(SiteDirectory.class).map(it -> named(it, caller)).orElse(unnamed);
     FrontDoor door = node.modules().atWork(FrontDoor.class).orElse(FrontDoor.NONE);
@@ -99,15 +93,19 @@ record OwnSitesEndpoint(Node node, Blocking blocking) {
   }
 
   /** Returns the apps whose port is open, and which the public page would show. */
-  private List<ServiceSpec> openApps() {
+  static List<SiteDirectory.SiteLink> openApps(Node node) {
     return node.community().services().own().stream()
         .filter(it -> it.offer().attributes().containsKey("container"))
         .filter(it -> it.offer().isForGuests() && it.offer().hasPages())
         .filter(it -> it.offer().endpoints().get(0).scheme().matches("https?"))
+        .map(
+            it ->
+                new SiteDirectory.SiteLink(
+                    it.offer().name(), url(node, it.offer().endpoints().get(0)), it.id()))
         .toList();
   }
 
-  private String url(ServiceEndpoint at) {
+  private static String url(Node node, ServiceEndpoint at) {
     return (at.host().isEmpty() ? at.at(node.community().listenAddress().getHostAddress()) : at)
         .toString();
   }

@@ -164,6 +164,12 @@ public final class PeopleRoutes {
             new Deed("user.link", "login"),
             new LoginLinksEndpoint(node)::create),
         Route.get("accounts", ADMIN, "/v1/accounts", users::accounts),
+        Route.get(
+            "accessList",
+            ADMIN,
+            "/v1/access-list",
+            AccessListEndpoint.PARAMETERS,
+            new AccessListEndpoint(node, users, blocking)::list),
         Route.get("userInvitations", ADMIN, "/v1/user-invitations", invites::list),
         Route.post(
             "inviteUser",

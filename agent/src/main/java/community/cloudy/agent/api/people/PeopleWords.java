@@ -101,6 +101,12 @@ public final class PeopleWords {
         "accounts",
         "Lists all accounts: local, from LDAP, and removed.",
         UsersEndpoint.AccountList.class);
+    api.tells(
+            "accessList",
+            "Lists people with the web sites that each may open.",
+            AccessListEndpoint.AccessList.class)
+        .asks(AccessListEndpoint.Asked.class)
+        .more("LDAP groups count as of each person's last login; the directory is not asked.");
     api.tells("users", "Lists the local users.", UsersEndpoint.Users.class);
     api.tells("addUser", "Adds a local user.", LocalUser.class)
         .asks(UsersEndpoint.UserAdd.class)

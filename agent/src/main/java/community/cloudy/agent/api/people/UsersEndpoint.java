@@ -139,7 +139,7 @@ final class UsersEndpoint {
     return blocking.run(() -> Reply.json(json(people.accounts().setFriend(name, friend))));
   }
 
-  private AccountJson json(Account account) {
+  AccountJson json(Account account) {
     Family family = people.accounts().family();
     return new AccountJson(
         account.login(),

@@ -18,4 +18,9 @@ public interface SiteDirectory {
 
   /** Returns the sites that {@code who} may open; quick, and never blocks. */
   List<SiteLink> sitesOf(People.Visitor who);
+
+  /** Returns those that open without a login; quick, and never blocks. */
+  default List<SiteLink> publicSites() {
+    return List.of();
+  }
 }

@@ -481,7 +481,12 @@ public final class WebInstance
 
   @Override
   public List<SiteLink> sitesOf(People.Visitor who) {
-    return WebResources.sitesOf(this, who);
+    return WebResources.sitesOf(this, Optional.of(who));
+  }
+
+  @Override
+  public List<SiteLink> publicSites() {
+    return WebResources.sitesOf(this, Optional.empty());
   }
 
   @Override

@@ -180,18 +180,16 @@ final class WebResources {
     return Answer.json(new SiteList(sites));
   }
 
-  static List<SiteLink> sitesOf(WebInstance web, Visitor who) {
+  /** Returns the sites that open for somebody, or for a visitor who has not logged in. */
+  static List<SiteLink> sitesOf(WebInstance web, Optional<Visitor> who) {
     var made = web.made();
     return made.sites().byId().entrySet().stream()
         .filter(
-            site ->
-                Optional.ofNullable(made.lodgers().allowed().get(site.getKey()))
-                    .map(
-                        rule ->
-                            rule.admits(
-                                who,
-                                Optional.ofNullable(made.lodgers().tenants().get(site.getKey()))))
-                    .orElse(true))
+            site -> {
+              Allowed rule = made.lodgers().allowed().get(site.getKey());
+              var tenant = Optional.ofNullable(made.lodgers().tenants().get(site.getKey()));
+              return rule == null || who.filter(it -> rule.admits(it, tenant)).isPresent();
+            })
         .map(
             site ->
                 new SiteLink(
