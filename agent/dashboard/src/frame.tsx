@@ -11,14 +11,14 @@ import { follow, unfollow, useConnected, useLive } from './live';
 import { type Entry, entryOf, MENU, pageAt } from './pages';
 import { plain } from './plain';
 import { usePlace } from './router';
-import { AS_TENANT, usePerson } from './session';
+import { AS_TENANT, useMay, usePerson } from './session';
 import { SignOut } from './signout';
 import type { Agent } from './types';
 import { Icon } from './ui';
 import { Picture } from './ui/tile';
 
 /** So many places are in a phone's bar; the others are behind a press. */
-const NEAR = 3;
+const NEAR = 4;
 
 export function Frame({
   lapsed,
@@ -31,6 +31,7 @@ export function Frame({
 }) {
   const place = usePlace();
   const person = usePerson();
+  const admin = useMay('admin');
   const connected = useConnected();
   const node = useLive<Agent>('/v1/agent', ['member-update']).value;
   const main = useRef<HTMLElement>(null);
@@ -100,11 +101,17 @@ export function Frame({
         )}
         {entry?.parts && (
           <nav class="tabs" aria-label={`${app().menu}: ${entry.title()}`}>
-            {entry.parts.map((one) => (
-              <a key={one.to} href={`#/${one.to}`} aria-current={one === part ? 'page' : undefined}>
-                {one.title()}
-              </a>
-            ))}
+            {entry.parts
+              .filter((one) => admin || !one.admin)
+              .map((one) => (
+                <a
+                  key={one.to}
+                  href={`#/${one.to}`}
+                  aria-current={one === part ? 'page' : undefined}
+                >
+                  {one.title()}
+                </a>
+              ))}
           </nav>
         )}
         {person.tenant && ['', 'apps', 'hosting'].includes(here) && (

@@ -1,7 +1,6 @@
 /** What a module brings to the dashboard, as the files in its folder `dashboard`. */
 import type { ComponentChildren, ComponentType } from 'preact';
 import type { Module, Service } from './types';
-import type { IconName } from './ui/icons';
 
 /** What its `index.ts` gives. That comes with every page: keep it small. */
 export interface Room {
@@ -9,8 +8,8 @@ export interface Room {
   panel: () => Promise<ComponentType>;
   /** What it has for the first page while it is on; fetched only then. */
   waiting?: () => Promise<{ default: Attention }>;
-  /** What people call its page: with an icon that is in the menu, else among the apps while it is on. */
-  page?: { title: () => string; icon?: IconName };
+  /** What people call its page: a tab of This box if it is technical, else a tile on Home while it is on. */
+  page?: { title: () => string; technical?: boolean };
   /** The panel can tell something even while what the module manages does not answer. */
   alone?: boolean;
   /** Whether a service of this node is the module's, beside the one with its id. */

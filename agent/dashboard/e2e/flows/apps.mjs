@@ -11,7 +11,10 @@ describe('apps', { skip: IMAGE ? false : 'needs a container engine' }, () => {
   it('come from catalogues that are added and looked at again', async () => {
     const t = words('es').apps;
     const page = await open({ at: 'apps', locale: 'es' });
-    await page.locator('.tabs').getByRole('link', { name: t.catalogues }).click();
+    await page
+      .locator('.tabs')
+      .getByRole('link', { name: words('es').app.pages.catalogues })
+      .click();
     await page.getByText(t.noCatalogues).waitFor();
     await page.getByLabel(t.source).fill(`http://127.0.0.1:${stage.web.port}/`);
     await button(page, t.add).click();
@@ -22,7 +25,7 @@ describe('apps', { skip: IMAGE ? false : 'needs a container engine' }, () => {
     assert.equal((await refreshed).status(), 202);
     await page
       .getByRole('navigation', { name: t.title })
-      .getByRole('link', { name: t.shelf })
+      .getByRole('link', { name: words('es').app.pages.apps })
       .click();
     await page.getByLabel(words('es').common.search).fill('apunta');
     await page.getByText('Apunta cosas').waitFor();

@@ -284,9 +284,10 @@ const TASKS = {
     () => stage.roof.call('POST', `${SYNC}/sync`, { node: 'attic', folder: 'camera' }),
   ],
   'see which link is busiest, and what goes over it': [
-    2,
+    3,
     async (hand, page) => {
-      await hand.go('Network graphs');
+      await hand.go(t.app.pages.box);
+      await hand.press(link(page.locator('main > .tabs'), 'Network graphs'));
       const first = row(card(page, t.graphs.links), 'bit/s').first();
       await first.waitFor();
       await hand.look('links');

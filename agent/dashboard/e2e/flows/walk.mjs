@@ -85,6 +85,33 @@ describe('every page', () => {
     });
   }
 
+  it('has its place in a menu that begins with what a household uses', async () => {
+    const page = await open();
+    const entries = await page.locator('#menu > a').allInnerTexts();
+    assert.deepEqual(entries, ['Home', 'Apps', 'People', 'Backups', 'Community', 'This box']);
+    for (const [bookmark, ...marked] of [
+      ['stacks', 'Apps', 'Installed'],
+      ['apps/of/cloudy/nextcloud', 'Apps', 'App store'],
+      ['apps/catalogues', 'Apps', 'Other stores'],
+      ['apps/schedules', 'Backups'],
+      ['stacks/images', 'This box', 'Containers'],
+      ['modules/web', 'This box', 'Reverse proxy'],
+      ['modules/graphs', 'This box', 'Network graphs'],
+      ['modules/bind', 'This box', 'Modules'],
+      ['modules/syncthing', 'Home'],
+    ]) {
+      await goTo(page, bookmark);
+      const current = page.locator(':is(#menu, main > .tabs:first-child) > [aria-current]');
+      assert.deepEqual(await current.allInnerTexts(), marked, bookmark);
+    }
+    await page.setViewportSize({ width: 360, height: 740 });
+    await goTo(page, '');
+    await page.locator('#menu summary').click();
+    await looked(page, 'menu', 'phone');
+    await page.keyboard.press('Escape');
+    await closed(page);
+  });
+
   it('comes in few bytes: the sign-in, and Home', async (test) => {
     for (const [opener, shown, most] of [
       [openSignedOut, 'input[name=login]', 38_000],

@@ -8,20 +8,7 @@ import { ofModule, useLive } from '../live';
 import { link, type Place } from '../router';
 import { useMay } from '../session';
 import type { App as AppDetail, AppSummary as App, Catalogue, Stack, UsbDisk } from '../types';
-import {
-  ask,
-  Await,
-  Back,
-  Button,
-  Card,
-  Empty,
-  Facts,
-  Field,
-  Page,
-  Tabs,
-  Search,
-  toast,
-} from '../ui';
+import { ask, Await, Back, Button, Card, Empty, Facts, Field, Page, Search, toast } from '../ui';
 import { AppIcon } from './appicon';
 import { apps } from './apps.lang';
 import { Schedules } from './backups';
@@ -52,13 +39,8 @@ export function Apps({ place }: { place: Place }) {
       </>
     );
   }
-  const tabs: [string, string][] = [
-    ['shelf', t.shelf],
-    ...(admin ? [['catalogues', t.catalogues] as [string, string]] : []),
-  ];
   return (
     <Page title={t.title} lead={t.lead}>
-      <Tabs page="apps" label={t.title} tabs={tabs} now={tab} />
       {tab === 'catalogues' && admin ? <Catalogues /> : <Shelf />}
     </Page>
   );

@@ -39,6 +39,8 @@ interface Part {
   /** Other places that belong to it. */
   also?: string[];
   title: () => string;
+  /** Whether only admins get its tab. */
+  admin?: boolean;
 }
 
 export interface Entry extends Part {
@@ -48,18 +50,30 @@ export interface Entry extends Part {
 
 const titled = (name: keyof ReturnType<typeof app>['pages']) => () => app().pages[name];
 
-/** Modules that people use as they use apps. */
-const AMONG_APPS = Object.entries(rooms).flatMap(([id, { page }]) =>
-  page && !page.icon ? [`modules/${id}`] : [],
+const withPage = Object.entries(rooms).flatMap(([id, { page }]) =>
+  page ? [{ ...page, to: `modules/${id}` }] : [],
 );
 
+/** What a household uses comes first, because a phone's bar has only the first few. */
 export const MENU: Entry[] = [
   {
     to: '',
-    also: ['overview', 'stacks', 'apps', ...AMONG_APPS],
+    also: ['overview', ...withPage.filter((one) => !one.technical).map((one) => one.to)],
     icon: 'overview',
     title: titled('overview'),
   },
+  {
+    to: 'stacks',
+    icon: 'apps',
+    title: titled('allApps'),
+    parts: [
+      { to: 'stacks', title: titled('stacks') },
+      { to: 'apps', title: titled('apps') },
+      { to: 'apps/catalogues', title: titled('catalogues'), admin: true },
+    ],
+  },
+  { to: 'people', icon: 'people', title: titled('people') },
+  { to: 'apps/backups', also: ['apps/schedules'], icon: 'disk', title: titled('backups') },
   {
     to: 'services',
     icon: 'services',
@@ -71,13 +85,6 @@ export const MENU: Entry[] = [
       { to: 'hosting', title: titled('hosting') },
     ],
   },
-  { to: 'apps/backups', also: ['apps/schedules'], icon: 'disk', title: titled('backups') },
-  ...Object.entries(rooms)
-    .reverse()
-    .flatMap(([id, { page }]) =>
-      page?.icon ? [{ to: `modules/${id}`, icon: page.icon, title: page.title }] : [],
-    ),
-  { to: 'people', icon: 'people', title: titled('people') },
   {
     to: 'doctor',
     icon: 'containers',
@@ -91,6 +98,7 @@ export const MENU: Entry[] = [
         also: ['stacks/container', 'stacks/images', 'stacks/volumes'],
         title: titled('containers'),
       },
+      ...withPage.filter((one) => one.technical).reverse(),
       { to: 'modules', title: titled('modules') },
       { to: 'activity', also: ['people/audit'], title: titled('activity') },
       { to: 'settings', title: titled('settings') },

@@ -25,7 +25,7 @@ export function MyApps({ installed, modules }: { installed: Live<All>; modules: 
   const t = overview();
   const own = modules.flatMap(({ id, enabled }) => {
     const page = Object.hasOwn(rooms, id) ? rooms[id]!.page : undefined;
-    return enabled && page && !page.icon ? [{ id, title: page.title() }] : [];
+    return enabled && page && !page.technical ? [{ id, title: page.title() }] : [];
   });
   return (
     <Await live={installed}>

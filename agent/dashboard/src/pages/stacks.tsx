@@ -36,15 +36,15 @@ export function Stacks({ place }: { place: Place }) {
   if (tab === 'of' && name) return <StackPage name={name} part={part} key={name} />;
   if (tab === 'container' && name) return <ContainerPage id={name} key={name} />;
   const tabs: [string, string][] = [
-    ['stacks', t.stacks],
     ['containers', t.single],
     ['images', t.images],
     ['volumes', t.volumes],
   ];
+  const isTechnical = tabs.some(([name]) => name === tab);
   const state = engine.value;
   return (
-    <Page title={tab === 'stacks' ? t.manage : t.title} lead={t.lead}>
-      <Tabs page="stacks" label={t.title} tabs={tabs} now={tab} />
+    <Page title={isTechnical ? t.title : t.manage} lead={t.lead}>
+      {isTechnical && <Tabs page="stacks" label={t.title} tabs={tabs} now={tab} />}
       {engine.error !== undefined ? (
         <Failure error={engine.error} />
       ) : state && state.state !== 'ok' ? (

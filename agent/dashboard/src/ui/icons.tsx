@@ -30,7 +30,6 @@ const PATHS = {
   store: 'M5 9h14l-1 11H6zM9 9V7a3 3 0 0 1 6 0v2',
   activity: 'M3 12h4l3-7 4 14 3-7h4',
   share: 'M12 15V4M8 8l4-4 4 4M5 12v8h14v-8',
-  lock: 'M6 11h12v9H6zM8 11V8a4 4 0 0 1 8 0v3',
   person: 'M12 4a4 4 0 1 0 .01 8A4 4 0 0 0 12 4zM5 20c1-4 4-5 7-5s6 1 7 5',
   key: 'M8 11a4 4 0 1 0 .01 8A4 4 0 0 0 8 11zM11 12l8-8M16 7l3 3',
 } as const;
