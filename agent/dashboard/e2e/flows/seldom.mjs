@@ -2,13 +2,13 @@
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { before, describe } from 'node:test';
+import { before, describe, it } from 'node:test';
 import { button, card, field, row } from '../browser.mjs';
 import { run, until } from '../community.mjs';
 import { modulesOn, savedApp } from '../filled.mjs';
 import { count } from '../hands.mjs';
 import { docker, pushed } from '../parts.mjs';
-import { IMAGE, plugIn, publish, stage, workOver } from '../stage.mjs';
+import { closed, IMAGE, looked, open, plugIn, publish, stage, workOver } from '../stage.mjs';
 import { words } from '../words.mjs';
 
 const t = words('en');
@@ -329,4 +329,24 @@ const TASKS = {
 describe('tasks of now and then', { skip: IMAGE ? false : 'needs a container engine' }, () => {
   before(prepare);
   count(TASKS);
+
+  it('leave no ids on Home', async () => {
+    await stage.attic.cloudy('web', 'allow', 'album', 'nobody-yet');
+    await until('it is an issue', async () =>
+      (await stage.attic.text('/v1/issues')).includes('access to container-album-a'),
+    );
+    const page = await open();
+    const needs = card(page, t.overview.needs);
+    await needs
+      .getByText(/^Backup|Album/)
+      .first()
+      .waitFor();
+    const more = needs.getByRole('button', { name: /\d more/ });
+    if (await more.isVisible()) await more.click();
+    await needs.getByText('nobody-yet').waitFor();
+    assert.doesNotMatch(await page.getByRole('main').innerText(), /container-|recipes/);
+    await needs.getByText('Access to Album').first().waitFor();
+    await looked(page, 'home-names', 'desk');
+    await closed(page);
+  });
 });

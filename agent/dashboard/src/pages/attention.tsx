@@ -2,7 +2,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import hooks from 'rooms:attention.tsx';
 import { call, path } from '../api';
-import { told } from '../checks';
 import { common } from '../common.lang';
 import { begin } from '../jobs';
 import { useLive } from '../live';
@@ -16,6 +15,7 @@ import type { Announcement, Check, Installed, Module, NoticeList } from '../type
 import { ask, Button, Icon, Mark } from '../ui';
 import { Way } from '../ui/way';
 import { Glance } from './glance';
+import { named, type Names, namesOf } from './names';
 import { asked, Question, useChoices } from './nightly';
 import { nightly } from './nightly.lang';
 import { overview } from './overview.lang';
@@ -38,7 +38,12 @@ export function Attention({
 }) {
   const t = overview();
   const operator = useMay('operator');
-  const live = useChecks(operator, apps);
+  // Events of the community's services are many, and only this node's matter here.
+  const own =
+    useLive<{ announcements: Announcement[] }>('/v1/announcements', ['service']).value
+      ?.announcements ?? [];
+  const names = namesOf(apps, modules, own);
+  const live = useChecks(operator, apps, own);
   const notices = useLive<NoticeList>('/v1/notices', ['service']).value?.notices ?? [];
   const keys = useKeys(live.reload);
   // The same hooks in the same order each time: the list is made by the build.
@@ -46,8 +51,8 @@ export function Attention({
     useLines(modules.find((one) => one.id === id)),
   );
   const [waiting, listening] = useWaiting(modules);
-  const backups = useBackups(live.reload);
-  const updates = useUpdates();
+  const backups = useBackups(names, live.reload);
+  const updates = useUpdates(names);
   const [all, showAll] = useState(false);
 
   const found = live.value?.checks ?? live.value?.issues ?? [];
@@ -60,10 +65,10 @@ export function Attention({
     code === 'check-blocked';
   const faults = checks.filter((check) => !advice.includes(check) && !hasOtherLine(check));
   const lineOf = (check: Check): Line => ({
-    ...ofCheck(check, operator, live.reload),
+    ...ofCheck(check, names, operator, live.reload),
     ...ofApp(check, apps, operator),
     ...(check.code === 'service-ill' && {
-      name: plain(check.seen.title!),
+      name: check.seen.stack ? names.stack(check.seen.stack) : plain(check.seen.title!),
       way: <Way to={['services', node, check.seen.service!]} word={common().details} />,
     }),
   });
@@ -181,17 +186,13 @@ const ADVICE = [
 const AGAIN_MILLIS = 60_000;
 
 /** Reads the node's list of issues; operators get the checks that pass, too. */
-function useChecks(operator: boolean, apps: Installed[]) {
+function useChecks(operator: boolean, apps: Installed[], own: Announcement[]) {
   const live = useLive<{ checks?: Check[]; issues?: Check[] }>(
     operator ? '/v1/doctor' : '/v1/issues',
     ['module', 'job', 'engine', 'key-alarm'],
   );
-  // Events of the community's services are many, and only this node's matter here.
-  const own = useLive<{ announcements: Announcement[] }>('/v1/announcements', ['service']);
   const failing = [
-    ...(own.value?.announcements ?? [])
-      .filter((one) => one.health?.state === 'failing')
-      .map((one) => one.id),
+    ...own.filter((one) => one.health?.state === 'failing').map((one) => one.id),
     ...apps
       .filter((one) => one.state === 'failing' || one.problem || one.backup_problem)
       .map((one) => one.name + one.state),
@@ -206,9 +207,9 @@ function useChecks(operator: boolean, apps: Installed[]) {
   return live;
 }
 
-function ofCheck(check: Check, operator: boolean, again: () => Promise<void>): Line {
+function ofCheck(check: Check, names: Names, operator: boolean, again: () => Promise<void>): Line {
   const t = overview();
-  const { name, evidence } = told(check);
+  const { name, evidence } = named(check, names);
   const { module } = check.seen;
   const page = module ? (
     <Way to={['modules', module]} word={common().details} />
@@ -286,7 +287,7 @@ function useKeys(again: () => Promise<void>): Line[] {
 }
 
 /** Apps from before backups were made by themselves: the node asks once whether it should. */
-function useBackups(again: () => Promise<void>): Line[] {
+function useBackups(names: Names, again: () => Promise<void>): Line[] {
   const choices = useChoices();
   const operator = useMay('operator');
   const open = (choices.value?.stacks ?? []).filter((one) => one.open);
@@ -297,7 +298,7 @@ function useBackups(again: () => Promise<void>): Line[] {
           id: 'backups',
           state: 'warning',
           name: nightly().question(open.length),
-          text: asked(open),
+          text: asked(open, names.stack),
           way: <Question done={() => again().then(choices.reload)} />,
         },
       ];

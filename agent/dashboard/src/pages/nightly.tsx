@@ -35,8 +35,8 @@ export function Question({ done }: { done: () => Promise<void> }) {
 }
 
 /** Says what is asked about, and how much room it takes where that is known. */
-export function asked(open: BackupChoice[]): string {
-  const names = open.map((one) => one.stack).join(', ');
+export function asked(open: BackupChoice[], name = (stack: string) => stack): string {
+  const names = open.map((one) => name(one.stack)).join(', ');
   const size = open.reduce((sum, one) => sum + one.size, 0);
   return open.some((one) => one.size < 0) ? names : nightly().holds(names, bytes(size));
 }

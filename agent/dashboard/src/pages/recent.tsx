@@ -2,7 +2,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { get } from '../api';
 import { app } from '../app.lang';
-import { language } from '../i18n';
 import { isOver } from '../jobs';
 import { taskName } from '../jobs.lang';
 import { type NodeEvent, useEvents } from '../live';
@@ -11,6 +10,7 @@ import { link } from '../router';
 import { useMay } from '../session';
 import type { Installed, Member, Module } from '../types';
 import { Ago, Card, Empty, Outcome, State } from '../ui';
+import { namesOf } from './names';
 import { overview } from './overview.lang';
 
 const SHOWN = 5;
@@ -121,11 +121,17 @@ function StateIn({ event }: { event: NodeEvent }) {
 }
 
 /** What an event is about, as the owner calls it. */
-function nameIn({ type, data }: NodeEvent, { apps, modules }: Known): string {
+function nameIn({ type, data }: NodeEvent, { node, apps, modules }: Known): string {
+  const names = namesOf(apps, modules);
   const name = String(data.object ?? data.name ?? data.node);
-  const ofModule = modules.find((one) => one.id === name)?.title[language()];
-  if (type === 'module') return ofModule ?? name;
-  if (type !== 'job') return (data.tags as Member['tags'] | undefined)?.['cloudy-title'] || name;
-  const ofApp = apps.find((one) => one.name === name)?.title;
-  return taskName(String(data.action), ofApp ?? ofModule ?? name);
+  if (type === 'module') return names.module(name);
+  if (type === 'job') {
+    const isApp = apps.some((one) => one.name === name);
+    return taskName(String(data.action), isApp ? names.stack(name) : names.module(name));
+  }
+  // Without a label, a container's service is announced as in its Compose file, such as `web`.
+  const id = String(data.service);
+  if (data.node === node && id.startsWith('container-') && id.endsWith(`-${name}`))
+    return names.service(id);
+  return (data.tags as Member['tags'] | undefined)?.['cloudy-title'] || name;
 }

@@ -7,17 +7,18 @@ import type { Line } from '../rooms';
 import { useMay } from '../session';
 import type { UpdateList } from '../types';
 import { ask, Button } from '../ui';
+import type { Names } from './names';
 import { overview } from './overview.lang';
 
-export function useUpdates(): Line[] {
+export function useUpdates(names: Names): Line[] {
   const t = overview();
   const live = useLive<UpdateList>(useMay('operator') ? '/v1/updates' : undefined, ['job']);
   const due = (live.value?.apps ?? []).filter((app) => app.newest);
-  const text = due.map((app) => `${app.stack} ${app.newest}`).join(', ');
+  const text = due.map((app) => `${names.stack(app.stack)} ${app.newest}`).join(', ');
   const update = async () => {
     const troubled = due
       .filter((app) => app.trial.failed > 0)
-      .map((app) => app.stack)
+      .map((app) => names.stack(app.stack))
       .join(', ');
     const loses = [t.updateLoses(text), troubled && t.troubled(troubled)].join(' ');
     if (!(await ask(t.updateAll, loses, t.updateAll))) return;

@@ -50,6 +50,7 @@ public final class Subjects {
       case "release" -> Message.of("subject-release");
       case "router" -> Message.of("subject-router");
       case "service" -> Message.of("subject-service");
+      case "site" -> Message.of("subject-site");
       case "stack" -> Message.of("subject-stack");
       case "state" -> Message.of("subject-state");
       case "test" -> Message.of("subject-test");
