@@ -6,7 +6,7 @@
 
 import { useId } from 'preact/hooks';
 
-const [BLUE, YELLOW, WHITE, SKY, CLAY, GREEN, SAND, TEAL] = [
+const [BLUE, YELLOW, WHITE, SKY, CLAY, GREEN, SAND, TEAL, PLUM] = [
   '#2346a5',
   '#f0b43c',
   '#fdfbf5',
@@ -15,21 +15,22 @@ const [BLUE, YELLOW, WHITE, SKY, CLAY, GREEN, SAND, TEAL] = [
   '#2b7f61',
   '#f3d3b4',
   '#17697a',
+  '#6b3a66',
 ] as const;
 
-/** Ground, first and second glaze; those from LIGHT on have a light ground. */
+/** Ground, first and second glaze; those from LIGHT on have a light ground. White would look like a missing corner. */
 const GLAZES: [string, string, string][] = [
-  [BLUE, YELLOW, WHITE],
-  [CLAY, WHITE, YELLOW],
-  [GREEN, WHITE, YELLOW],
-  ['#6b3a66', SAND, WHITE],
-  [TEAL, WHITE, CLAY],
+  [BLUE, YELLOW, SKY],
+  [CLAY, YELLOW, BLUE],
+  [GREEN, YELLOW, CLAY],
+  [PLUM, SAND, CLAY],
+  [TEAL, SKY, CLAY],
   ['#1c2b63', SKY, YELLOW],
-  [WHITE, BLUE, SKY],
-  [YELLOW, BLUE, WHITE],
-  [SKY, WHITE, BLUE],
+  ['#cdb8dc', BLUE, PLUM],
+  [YELLOW, BLUE, CLAY],
+  [SKY, BLUE, YELLOW],
   [SAND, CLAY, TEAL],
-  ['#b9d3b0', GREEN, WHITE],
+  ['#b9d3b0', GREEN, YELLOW],
 ];
 const LIGHT = 6;
 

@@ -11,17 +11,17 @@ final class TilePicture {
   /** The background and two colours; those from {@link #LIGHT} on have a light background. */
   private static final List<String> COLOURS =
       List.of(
-          "#2346a5 #f0b43c #fdfbf5",
-          "#cd5b3a #fdfbf5 #f0b43c",
-          "#2b7f61 #fdfbf5 #f0b43c",
-          "#6b3a66 #f3d3b4 #fdfbf5",
-          "#17697a #fdfbf5 #cd5b3a",
+          "#2346a5 #f0b43c #8fb4ea",
+          "#cd5b3a #f0b43c #2346a5",
+          "#2b7f61 #f0b43c #cd5b3a",
+          "#6b3a66 #f3d3b4 #cd5b3a",
+          "#17697a #8fb4ea #cd5b3a",
           "#1c2b63 #8fb4ea #f0b43c",
-          "#fdfbf5 #2346a5 #8fb4ea",
-          "#f0b43c #2346a5 #fdfbf5",
-          "#8fb4ea #fdfbf5 #2346a5",
+          "#cdb8dc #2346a5 #6b3a66",
+          "#f0b43c #2346a5 #cd5b3a",
+          "#8fb4ea #2346a5 #f0b43c",
           "#f3d3b4 #cd5b3a #17697a",
-          "#b9d3b0 #2b7f61 #fdfbf5");
+          "#b9d3b0 #2b7f61 #f0b43c");
 
   /** A corner's shapes in the two colours. */
   private static final List<List<String>> CORNERS =
