@@ -45,7 +45,7 @@ export function Welcome({
   };
   return (
     <form ref={form} onSubmit={(event) => void submit(event)}>
-      <h1>{t.welcome}</h1>
+      <h1>{login ? t.reset : t.welcome}</h1>
       <p class="lead">{login ? t.againLead : t.invitedLead}</p>
       {state.error !== undefined && <Failure error={state.error} />}
       <Field label={t.invitation}>

@@ -238,7 +238,10 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
     await opens('^hug', []);
     await opens('^cesc', []);
     await opens(PEOPLE.operator, ['Minutes', 'Shop']);
-    await opens(`${PEOPLE.viewer}.*${people.meansOf.ldap}|${people.meansOf.ldap}.*${PEOPLE.viewer}`, ['Shop']);
+    await opens(
+      `${PEOPLE.viewer}.*${people.meansOf.ldap}|${people.meansOf.ldap}.*${PEOPLE.viewer}`,
+      ['Shop'],
+    );
     assert.equal(await button(page, people.lock).count(), 1, 'only the open row has actions');
     await look(page, 'people');
     await button(biel, people.family).click();
@@ -253,10 +256,16 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
   it('remembers a device and shows what to type, until each is revoked', async () => {
     const page = await newcomer('oriol', 'phone', 'guest');
     const link = (name) => page.getByRole('link', { name }).first();
+    await stage.attic.call('POST', '/v1/agent/settings', { title: 'Cal Oriol' });
     await anew(page, '/.cloudy/apps');
+    await page.getByRole('heading', { name: 'Cal Oriol' }).waitFor();
     await page.getByLabel('Remember this device').check();
     await look(page, 'login');
     await enter(page, 'oriol');
+    await page.getByText('signed in as').waitFor();
+    await page.getByRole('heading', { name: 'Cal Oriol' }).waitFor();
+    await look(page, 'apps');
+    await stage.attic.call('POST', '/v1/agent/settings', { title: 'attic' });
     await page.locator('li', { hasText: 'Shop' }).getByText('Phone or TV').click();
     await page.fill('[name=name]', 'Television');
     await button(page, 'Show what to type').click();

@@ -54,7 +54,8 @@ export function Invited({ invited, page }: { invited: UserInvited; page?: string
         <p>{t.goodOnce(until)}</p>
       )}
       <p>
-        {t.byPhone} <code class="invitation">{invited.code}</code>
+        {home && invited.login ? t.resetByPhone : t.byPhone}{' '}
+        <code class="invitation">{invited.code}</code>
         {invited.login && ` (${t.login}: ${invited.login})`}
       </p>
     </div>

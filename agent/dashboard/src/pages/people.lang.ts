@@ -36,17 +36,20 @@ export const people = texts(
     revokeLoses: (name: string) =>
       `Anything that uses the token ${name} loses access to this node.`,
     users: 'Accounts',
-    usersLead: 'Each person with the private apps that they can open. Press a person to change their account.',
+    usersLead:
+      'Each person with the private apps that they can open. Press a person to change their account.',
     tenant: 'May have hosted apps',
     family: 'Of the family',
     friend: 'Friend',
     familyOrFriend: (name: string) => `${name}: family or friend`,
     friendHow: 'A friend opens only the private apps that you give them by name.',
     unconfirmed: 'Not confirmed: counts as family',
-    confirmHow: 'An earlier version did not store who is of the family. Say it for each guest who is not confirmed. A friend opens only the private apps that you give them by name.',
+    confirmHow:
+      'An earlier version did not store who is of the family. Say it for each guest who is not confirmed. A friend opens only the private apps that you give them by name.',
     noPrivateApps: 'No private apps',
     forEverybody: 'Open to everybody, without signing in:',
-    groupsUnknown: 'Apps that are for groups of the directory are listed once this person has signed in.',
+    groupsUnknown:
+      'Apps that are for groups of the directory are listed once this person has signed in.',
     nobodyFound: 'No account matches.',
     wholeBox: 'Dashboard',
     excluded: 'excluded by the settings',
@@ -64,6 +67,8 @@ export const people = texts(
     goodOnce: (until: string) => `This code works once, until ${until}.`,
     scan: 'Or have them scan this with their phone.',
     byPhone: 'By phone: they press “I have an invitation” where they sign in, and type',
+    resetByPhone:
+      'By phone: they press “Forgot your password?” where they sign in, then “I have a code”, and type',
     withdraw: 'Withdraw',
     forgotten: 'Forgot password',
     password: 'Password',
@@ -131,17 +136,20 @@ export const people = texts(
     revoke: 'Revoca',
     revokeLoses: (name) => `Tot el que fa servir el testimoni ${name} perd l’accés a aquest node.`,
     users: 'Comptes',
-    usersLead: 'Cada persona amb les aplicacions privades que pot obrir. Premeu una persona per canviar-ne el compte.',
+    usersLead:
+      'Cada persona amb les aplicacions privades que pot obrir. Premeu una persona per canviar-ne el compte.',
     tenant: 'Pot tenir aplicacions allotjades',
     family: 'De la família',
     friend: 'Amistat',
     familyOrFriend: (name) => `${name}: família o amistat`,
     friendHow: 'Una amistat només obre les aplicacions privades que li doneu pel seu nom.',
     unconfirmed: 'Sense confirmar: compta com a família',
-    confirmHow: 'Una versió anterior no desava qui és de la família. Indiqueu-ho per a cada convidat sense confirmar. Una amistat només obre les aplicacions privades que li doneu pel seu nom.',
+    confirmHow:
+      'Una versió anterior no desava qui és de la família. Indiqueu-ho per a cada convidat sense confirmar. Una amistat només obre les aplicacions privades que li doneu pel seu nom.',
     noPrivateApps: 'Cap aplicació privada',
     forEverybody: 'Obertes a tothom, sense iniciar la sessió:',
-    groupsUnknown: 'Les aplicacions per a grups del directori es mostren quan aquesta persona ha iniciat la sessió.',
+    groupsUnknown:
+      'Les aplicacions per a grups del directori es mostren quan aquesta persona ha iniciat la sessió.',
     nobodyFound: 'Cap compte no coincideix.',
     wholeBox: 'Tauler',
     excluded: 'exclòs per la configuració',
@@ -159,6 +167,8 @@ export const people = texts(
     goodOnce: (until) => `Aquest codi funciona una sola vegada, fins ${until}.`,
     scan: 'O que escanegi això amb el mòbil.',
     byPhone: 'Per telèfon: on s’inicia la sessió, ha de prémer «Tinc una invitació» i escriure',
+    resetByPhone:
+      'Per telèfon: on s’inicia la sessió, ha de prémer «Heu oblidat la contrasenya?», després «Tinc un codi», i escriure',
     withdraw: 'Retira',
     forgotten: 'Contrasenya oblidada',
     password: 'Contrasenya',
@@ -227,17 +237,20 @@ export const people = texts(
     revoke: 'Revocar',
     revokeLoses: (name) => `Todo lo que usa el token ${name} pierde el acceso a este nodo.`,
     users: 'Cuentas',
-    usersLead: 'Cada persona con las aplicaciones privadas que puede abrir. Pulse una persona para cambiar su cuenta.',
+    usersLead:
+      'Cada persona con las aplicaciones privadas que puede abrir. Pulse una persona para cambiar su cuenta.',
     tenant: 'Puede tener aplicaciones alojadas',
     family: 'De la familia',
     friend: 'Amistad',
     familyOrFriend: (name) => `${name}: familia o amistad`,
     friendHow: 'Una amistad solo abre las aplicaciones privadas que usted le da por su nombre.',
     unconfirmed: 'Sin confirmar: cuenta como familia',
-    confirmHow: 'Una versión anterior no guardaba quién es de la familia. Indíquelo para cada invitado sin confirmar. Una amistad solo abre las aplicaciones privadas que usted le da por su nombre.',
+    confirmHow:
+      'Una versión anterior no guardaba quién es de la familia. Indíquelo para cada invitado sin confirmar. Una amistad solo abre las aplicaciones privadas que usted le da por su nombre.',
     noPrivateApps: 'Ninguna aplicación privada',
     forEverybody: 'Abiertas a todos, sin iniciar sesión:',
-    groupsUnknown: 'Las aplicaciones para grupos del directorio se muestran cuando esta persona ha iniciado sesión.',
+    groupsUnknown:
+      'Las aplicaciones para grupos del directorio se muestran cuando esta persona ha iniciado sesión.',
     nobodyFound: 'Ninguna cuenta coincide.',
     wholeBox: 'Panel',
     excluded: 'excluido por la configuración',
@@ -255,6 +268,8 @@ export const people = texts(
     goodOnce: (until) => `Este código funciona una sola vez, hasta ${until}.`,
     scan: 'O que escanee esto con el móvil.',
     byPhone: 'Por teléfono: donde se inicia sesión, debe pulsar «Tengo una invitación» y escribir',
+    resetByPhone:
+      'Por teléfono: donde se inicia sesión, debe pulsar «¿Ha olvidado la contraseña?», después «Tengo un código», y escribir',
     withdraw: 'Retirar',
     forgotten: 'Contraseña olvidada',
     password: 'Contraseña',

@@ -78,6 +78,7 @@ record HostContext(Shared shared, String id, Path folder, RunMode mode, Workload
    */
   record Shared(
       String node,
+      Supplier<String> title,
       Supplier<InetAddress> address,
       Supplier<InetAddress> listenAddress,
       NetworkWatch network,
@@ -103,6 +104,11 @@ record HostContext(Shared shared, String id, Path folder, RunMode mode, Workload
   @Override
   public String node() {
     return shared.node();
+  }
+
+  @Override
+  public String title() {
+    return shared.title().get();
   }
 
   @Override

@@ -161,6 +161,7 @@ public final class ModuleHost implements AutoCloseable {
     Shared shared =
         new Shared(
             community.localMember().name(),
+            community::title,
             community::address,
             community::listenAddress,
             NetworkWatch.start(host.timer),

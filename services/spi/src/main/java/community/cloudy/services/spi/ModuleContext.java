@@ -27,6 +27,11 @@ public interface ModuleContext {
   /** Returns the node's name. */
   String node();
 
+  /** Returns what people call the box: its title, which may change at any time, or its name. */
+  default String title() {
+    return node();
+  }
+
   /** Returns the address at which the community reaches this node. */
   InetAddress address();
 

@@ -59,13 +59,14 @@ public final class Doorkeeper implements AutoCloseable {
     secret = Opaque.hash("door " + key);
     healthToken = Opaque.next(context.random());
     Seal seal = new Seal(Base64.getUrlDecoder().decode(key), context.random());
-    FamilyPage family =
-        new FamilyPage(
-            context.node(), context.find(AppTiles.class).orElse(id -> AppTiles.Tile.PLAIN));
+    AppTiles tiles = context.find(AppTiles.class).orElse(id -> AppTiles.Tile.PLAIN);
+    // The box's title is not for the Internet, and not that of the people whom it stands in for.
+    FamilyPage own = new FamilyPage(at -> at.isOutside() ? at.host() : context.title(), tiles);
+    FamilyPage foreign = new FamilyPage(Origin::host, tiles);
     gates =
         (people, provider) ->
-            new Gate(people, context.random(), context.clock(), seal, provider, family);
-    gate = gates.apply(context.people(), openid);
+            new Gate(people, context.random(), context.clock(), seal, provider, foreign);
+    gate = new Gate(context.people(), context.random(), context.clock(), seal, openid, own);
 
     notes = new Notes(Opaque.hash("notes " + key).substring(0, 22), caddy, context.clock());
     leaving = context.people().onLeave(notes::clear);

@@ -6,14 +6,15 @@ import community.cloudy.services.spi.AppTiles;
 import community.cloudy.services.spi.People.Visitor;
 import community.cloudy.services.web.caddy.Guard;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
  * The page with somebody's apps, at each origin where people log in.
  *
- * @param box the node's name
+ * @param box what the box is called at an origin
  */
-record FamilyPage(String box, AppTiles tiles) {
+record FamilyPage(Function<Origin, String> box, AppTiles tiles) {
   private static final String TILE =
       """
       <li><a class="tile" href="%s">%s%s%s</a>
@@ -43,7 +44,7 @@ record FamilyPage(String box, AppTiles tiles) {
                         + Pages.button("/.cloudy/login", pages.text("login.send")));
     return pages.page(
         200,
-        escaped(box),
+        escaped(box.apply(at)),
         "<nav>"
             + top
             + "</nav>\n<ul class=\"apps\">\n"

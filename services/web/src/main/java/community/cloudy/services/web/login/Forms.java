@@ -27,11 +27,6 @@ final class Forms {
     return people.selfService().map(any -> !asked.field("remember").isEmpty());
   }
 
-  /** An address says nothing to a family. */
-  private String node(Asked asked) {
-    return asked.isHome() ? box : asked.host();
-  }
-
   Answer answer(Asked asked) {
     return switch (asked.path()) {
       case "/.cloudy/login" -> asked.isPost() ? logIn(asked) : form(asked);
@@ -62,7 +57,7 @@ final class Forms {
         form ->
             Pages.of(asked)
                 .login(
-                    node(asked),
+                    box,
                     new Pages.Form(to, form, "", challenge(asked), remember(asked)),
                     asked.field("login"),
                     problem,
@@ -125,7 +120,7 @@ final class Forms {
         form ->
             Pages.of(asked)
                 .invited(
-                    node(asked),
+                    box,
                     target(asked),
                     form,
                     asked.field("code"),
@@ -162,8 +157,7 @@ final class Forms {
     boolean isKnown = browsers.visitor(asked).isPresent();
     if (isKnown && !browsers.isOwnForm(asked)) {
       return browsers.withForm(
-          asked,
-          form -> Pages.of(asked).logout(node(asked), form, people.selfService().isPresent()));
+          asked, form -> Pages.of(asked).logout(box, form, people.selfService().isPresent()));
     }
     if (isKnown && !asked.field("everywhere").isEmpty()) {
       people

@@ -41,7 +41,6 @@ final class Gate {
   private final Codes codes;
   private final BiFunction<Asked, Places, Answer> openid;
   private final Browsers browsers;
-  private final Forms forms;
   private final FamilyPage family;
   private final Set<String> refusedForms = ConcurrentHashMap.newKeySet();
 
@@ -59,7 +58,6 @@ final class Gate {
     this.openid = openid;
     codes = new Codes(clock, random);
     browsers = new Browsers(people, new Cookies(seal), random);
-    forms = new Forms(browsers, family.box());
   }
 
   Answer answer(Asked asked, Places places) {
@@ -264,7 +262,7 @@ final class Gate {
       case Guard.APPS -> family.answer(asked, at, browsers.visitor(asked));
       case ConnectPage.PATH -> new ConnectPage(browsers, family.tiles()).answer(asked, at);
       case AccountPage.PATH -> new AccountPage(browsers).answer(asked, at);
-      default -> forms.answer(asked);
+      default -> new Forms(browsers, family.box().apply(at)).answer(asked);
     };
   }
 

@@ -168,7 +168,7 @@ public record Pages(ResourceBundle words) {
   /**
    * Returns the form of the login.
    *
-   * @param node its name
+   * @param node what people call the box
    * @param login as it was typed before
    * @param problem a text's name; empty if nothing is wrong
    * @param values those of the text
@@ -176,7 +176,7 @@ public record Pages(ResourceBundle words) {
   Answer login(String node, Form form, String login, String problem, Object... values) {
     String content =
         LOGIN.formatted(
-            text("login.at", node),
+            text("login.at"),
             wrong("login." + problem, problem, values),
             form.begin(),
             text("login.name"),
@@ -190,7 +190,7 @@ public record Pages(ResourceBundle words) {
             text("invited"));
     return page(
         problem.isEmpty() ? 200 : 403,
-        text("login.send"),
+        escaped(node),
         content + "<p>" + link("/.cloudy/forgot", "forgot.title") + "</p>\n");
   }
 

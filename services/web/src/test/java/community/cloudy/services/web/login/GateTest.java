@@ -60,7 +60,8 @@ final class GateTest {
           () -> Instant.EPOCH,
           seal,
           (asked, places) -> Answer.to("openid"),
-          new FamilyPage("attic", id -> new AppTiles.Tile(Optional.empty(), true, true)));
+          new FamilyPage(
+              at -> "Cal <Joan>", id -> new AppTiles.Tile(Optional.empty(), true, true)));
 
   /** Two people, whose names are also their sessions and device passwords. */
   private record Household(List<String> visits) implements People {
@@ -225,6 +226,19 @@ final class GateTest {
     }
     assertThat(redirect("https://wiki/.cloudy/logout")).isEqualTo("https://attic/.cloudy/logout");
     assertThat(redirect(HOME + "/.cloudy/logout", WIKI)).isEqualTo(HOME + "/.cloudy/logout");
+  }
+
+  @Test
+  void theSignInHasTheBoxsNameAndAWayToANewPassword() throws Exception {
+    for (String origin : List.of(HOME, "https://attic")) {
+      assertThat(get(origin + "/.cloudy/login", LOGIN).content())
+          .contains("<h1>Cal &lt;Joan&gt;</h1>", "/.cloudy/forgot");
+    }
+    for (String query : List.of("reset=yes", "code=1&login=maria")) {
+      assertThat(get(HOME + "/.cloudy/welcome?" + query, LOGIN).content())
+          .contains("<h1>Set a new password</h1>")
+          .doesNotContain("Create my account");
+    }
   }
 
   @Test
