@@ -111,7 +111,9 @@ describe('the graph server', () => {
     await until('a port has traffic', async () => {
       await goTo(page, 'modules');
       await goTo(page, 'modules/graphs');
-      return (await row(links, 'This machine').filter({ hasText: 'bit/s' }).count()) > 0;
+      // The panel and its figures come after the page.
+      await row(links, 'This machine').getByText('bit/s').first().waitFor({ timeout: 10_000 });
+      return true;
     });
     await row(links, 'This machine').first().getByRole('button').click();
     await card(page, 'This machine').waitFor();
