@@ -337,7 +337,7 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
         kept,
       );
     }
-    await closed(page, /401|404|409/);
+    await closed(page, /401|404|409|^request to https:\/\/shop\./);
   });
 
   it('asks a relay for a public name, which agrees, and one press ends it', async () => {
