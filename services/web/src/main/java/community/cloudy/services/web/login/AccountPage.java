@@ -8,6 +8,8 @@ import community.cloudy.services.spi.SelfService.OwnAccount;
 import community.cloudy.services.web.caddy.Guard;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.format.FormatStyle;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -109,12 +111,15 @@ record AccountPage(Browsers browsers) {
     if (devices.isEmpty()) {
       return pages.paragraph("account.devices.none");
     }
+    DateTimeFormatter dates =
+        DateTimeFormatter.ofLocalizedDate(FormatStyle.MEDIUM).withLocale(pages.words().getLocale());
     StringBuilder list = new StringBuilder("<ul class=\"devices\">\n");
     for (SelfService.Device device : devices) {
       String kind =
           pages.text(
               device.isBrowser() ? "account.browser" : "account.device",
-              LocalDate.ofInstant(device.created(), ZoneId.systemDefault()));
+              LocalDate.ofInstant(device.created(), ZoneId.systemDefault())
+                  .format(dates));
       list.append(
           "<li><span>%s<small>%s</small></span>%s</li>\n"
               .formatted(
