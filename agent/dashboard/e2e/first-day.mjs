@@ -326,7 +326,7 @@ const STEPS = {
     await access.getByText(t.access.ownLogin).click();
     await button(access, t.access.ownLoginOn).click();
     await button(page.getByRole('dialog'), t.access.ownLoginOn).click();
-    const [homeUrl] = /http:\S+\//.exec(await access.locator('details .remedy').innerText());
+    const [homeUrl] = /http:\S+\//.exec(await access.getByText(/ at http:/).innerText());
     await reads(homeUrl, true);
 
     await access.locator('summary', { hasText: t.access.ports }).click();

@@ -100,7 +100,7 @@ function OwnLogin({ site }: { site: Site }) {
   return !admin && !site.own_login ? null : (
     <details class="spaced" open={site.own_login}>
       <summary>{t.ownLogin}</summary>
-      <p class={site.own_login ? 'remedy' : 'dim'}>
+      <p class={site.own_login ? undefined : 'dim'}>
         {site.own_login ? t.ownLoginIsOn(site.home ?? '') : t.ownLoginHint}
       </p>
       {admin && (
