@@ -75,6 +75,10 @@ final class OneLoginIT {
               + " -H 'Content-Type: application/json' -H \"X-Cloudy-Csrf: $csrf\"");
       assertThat(said(curl + shop)).contains(" 303 ").doesNotContain("Bread");
 
+      assertThat(node.run("web", "allow", "shop", "--add", "admin").output())
+          .contains("admin; members of operator");
+      assertThat(node.run("web", "allow", "shop", "admin").output())
+          .contains("No longer listed: members of operator.");
       assertThat(node.run("web", "allow", "shop", "--everybody").output()).contains("Everybody");
       await().atMost(SOON).until(() -> said(curl + shop).contains("Bread"));
       assertThat(

@@ -11,6 +11,7 @@ import community.cloudy.services.spi.cli.Terminal;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Parameters;
     name = "allow",
     description = {
       "Restricts a site to the given users and groups.",
-      "Without any, shows the current rule."
+      "They replace its list. Without any, shows the current rule."
     })
 final class WebAllowCommand implements Runnable {
   static final String CONFIG = "/v1/modules/web/config";
@@ -56,6 +57,9 @@ final class WebAllowCommand implements Runnable {
   @Option(names = "--everybody", description = "Allows everybody, without a login.")
   private boolean everybody;
 
+  @Option(names = "--add", description = "Adds them to the site's list, instead of replacing it.")
+  private boolean add;
+
   WebAllowCommand(Terminal cloudy) {
     this.cloudy = cloudy;
   }
@@ -73,12 +77,22 @@ final class WebAllowCommand implements Runnable {
       return;
     }
     JsonNode found = found(cloudy, site);
+    List<String> dropped = admitted(found);
+    if (add) {
+      keepListed(found);
+    }
     if (some || people || everybody) {
       set(found.path("id").asText());
       awaitPorts(found);
       found = found(cloudy, site);
     }
     cloudy.print(found, said(found));
+    dropped.removeAll(admitted(found));
+    if (some && !dropped.isEmpty()) {
+      cloudy
+          .err()
+          .println("No longer listed: " + String.join("; ", dropped) + ". --add keeps a list.");
+    }
     for (JsonNode login : found.path("unknown_logins")) {
       cloudy
           .err()
@@ -90,6 +104,22 @@ final class WebAllowCommand implements Runnable {
     if (found.has("allow")) {
       warnOfPorts(found);
     }
+  }
+
+  private void keepListed(JsonNode found) {
+    if (admitted(found).isEmpty() || (logins.isEmpty() && groups.isEmpty())) {
+      throw new CliException(
+          Terminal.WRONG_USE,
+          "--add needs names, and a site that has a list. For the family and one more person, say: LOGIN --group guest");
+    }
+    logins = with(found.path("allow").path("logins"), logins);
+    groups = with(found.path("allow").path("groups"), groups);
+  }
+
+  private static List<String> with(JsonNode listed, List<String> more) {
+    return Stream.concat(listed.valueStream().map(JsonNode::asText), more.stream())
+        .distinct()
+        .toList();
   }
 
   /** The stack's containers are recreated, to close its ports or to open them again. */
@@ -196,17 +226,30 @@ final class WebAllowCommand implements Runnable {
         : rule(site);
   }
 
+  /** The API shows an account that is gone by its id, because its name may be another's by now. */
+  private static List<String> admitted(JsonNode site) {
+    List<String> names = new ArrayList<>();
+    JsonNode rule = site.path("allow");
+    rule.path("logins")
+        .forEach(
+            it ->
+                names.add(it.asText().replaceFirst("\\+id\\.\\w{24}$", " (not an account here)")));
+    rule.path("groups").forEach(group -> names.add("members of " + group.asText()));
+    return names;
+  }
+
   private static String rule(JsonNode site) {
     String url = site.path("url").asText();
+    if (site.has("home") && !url.startsWith("https:")) {
+      // Its name takes no password without HTTPS.
+      url = site.path("home").asText();
+    }
     if (!site.has("allow")) {
       return "Everybody may open " + url;
     } else if (site.path("closed").asBoolean()) {
       return "Nobody may open " + url + ": its rule is missing, or names nobody on this node.";
     }
-    List<String> names = new ArrayList<>();
-    JsonNode rule = site.path("allow");
-    rule.path("logins").forEach(login -> names.add(login.asText()));
-    rule.path("groups").forEach(group -> names.add("members of " + group.asText()));
+    List<String> names = admitted(site);
     return names.isEmpty()
         ? "Everybody who can log in, except friends and tenants who do not own it, may open " + url
         : "These may open " + url + ": " + String.join("; ", names);

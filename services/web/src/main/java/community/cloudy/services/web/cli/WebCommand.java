@@ -80,14 +80,14 @@ public final class WebCommand implements Runnable {
     Table table =
         all
             ? cloudy.table(answer, "NODE", "SITE", "URL")
-            : cloudy.table(answer, "SITE", "URL", "LEADS TO");
+            : cloudy.table(answer, "SITE", "URL", "LEADS TO", "AT HOME");
     for (JsonNode site : answer.path("sites")) {
       String title = site.path("title").asText();
       String url = site.path("url").asText();
       if (all) {
         table.add(site.path("node").asText(), title, url);
       } else {
-        table.add(title, url, site.path("at").asText());
+        table.add(title, url, site.path("at").asText(), site.path("home").asText());
       }
     }
     table.print();
