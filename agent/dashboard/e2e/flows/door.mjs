@@ -302,9 +302,11 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
       await button(page, 'Change password').click();
       await page.getByRole(role).waitFor();
     }
-    await anew(page, '/.cloudy/apps');
+    await page.context().clearCookies();
+    const link = `https://shop.${NAME}:${stage.secure}/?a=1#/album/7`;
+    await page.goto(link);
     await enter(page, 'quim', `${PASSWORD} more`);
-    await page.getByText('signed in as').waitFor();
+    await page.waitForURL(link);
     await closed(page, /400|401|404/);
   });
 

@@ -56,11 +56,9 @@ public record Pages(ResourceBundle words) {
 <script src="/.cloudy/passkey.js"></script>
 """;
 
+  private static final String SCRIPT = "<script src=\"/.cloudy/show.js\" defer></script>\n";
   private static final String SHOW =
-      """
-      <label class="show" hidden><input type="checkbox">%s</label>
-      <script src="/.cloudy/show.js"></script>
-      """;
+      "<label class=\"show\" hidden><input type=\"checkbox\">%s</label>\n" + SCRIPT;
   private static final String LOGIN =
       """
       <p>%s</p>
@@ -162,7 +160,7 @@ public record Pages(ResourceBundle words) {
                 passkey(form),
                 URLEncoder.encode(form.to(), StandardCharsets.UTF_8),
                 text("second.back"));
-    return page(problem.isEmpty() ? 200 : 403, text("second.title"), content);
+    return page(problem.isEmpty() ? 200 : 403, text("second.title"), content + SCRIPT);
   }
 
   /**
