@@ -142,11 +142,11 @@ final class UserCommand implements Runnable {
         made,
         """
         Code: %s, good once, until %s. \
-        They open this node's dashboard or any app behind its reverse proxy, press "%s", and type it.%s"""
+        They open this node's dashboard or any app behind its reverse proxy, press "I have an invitation"%s, and type it.%s"""
             .formatted(
                 made.path("code").asText(),
                 made.path("expires").asText(),
-                name.isPresent() ? "Forgot your password?" : "I have an invitation",
+                name.isPresent() ? " (at an app, \"Forgot your password?\")" : "",
                 name.isEmpty() && role.isEmpty()
                     ? " They become a viewer, who sees the dashboard; --role guest gives only apps."
                     : ""));
