@@ -292,6 +292,7 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
 
   it('changes a password on the family’s page only with the current one', async () => {
     const page = await newcomer('quim', 'phone', 'guest');
+    await stage.attic.cloudy('device', 'add', 'quim', 'phone');
     await page.goto(`${url}/.cloudy/account`);
     for (const [current, role] of [
       ['not it', 'alert'],
@@ -302,6 +303,7 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
       await button(page, 'Change password').click();
       await page.getByRole(role).waitFor();
     }
+    await page.getByText('If you lost one, revoke it below').waitFor();
     await page.context().clearCookies();
     const link = `https://shop.${NAME}:${stage.secure}/?a=1#/album/7`;
     await page.goto(link);

@@ -20,6 +20,8 @@ export const people = texts(
       'You are signed out on all devices, including this one. Access tokens still work.',
     current: 'Current password',
     passwordHint: 'At least 10 characters',
+    devicesStay:
+      'Devices with a password of their own keep their access. If you lost one, revoke it too.',
     inDirectory: 'Your password is managed by the community directory. Change it there.',
     tokens: 'Access tokens',
     tokensLead: 'Let scripts use this node’s API on your behalf.',
@@ -121,6 +123,8 @@ export const people = texts(
       'Es tanca la vostra sessió en tots els dispositius, també en aquest. Els testimonis d’accés continuen funcionant.',
     current: 'Contrasenya actual',
     passwordHint: 'Com a mínim 10 caràcters',
+    devicesStay:
+      'Els dispositius amb contrasenya pròpia mantenen l’accés. Si n’heu perdut un, revoqueu-lo també.',
     inDirectory: 'El directori de la comunitat gestiona la vostra contrasenya. Canvieu-la allà.',
     tokens: 'Testimonis d’accés',
     tokensLead: 'Permeten que els scripts facin servir l’API d’aquest node en nom vostre.',
@@ -222,6 +226,8 @@ export const people = texts(
       'Se cierra su sesión en todos los dispositivos, también en este. Los tokens de acceso siguen funcionando.',
     current: 'Contraseña actual',
     passwordHint: 'Como mínimo 10 caracteres',
+    devicesStay:
+      'Los dispositivos con contraseña propia mantienen su acceso. Si ha perdido uno, revóquelo también.',
     inDirectory: 'El directorio de la comunidad gestiona su contraseña. Cámbiela allí.',
     tokens: 'Tokens de acceso',
     tokensLead: 'Permiten que los scripts usen la API de este nodo en su nombre.',

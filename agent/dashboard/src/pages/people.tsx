@@ -124,6 +124,7 @@ function Password({ changed }: { changed: () => void }) {
             minLength={10}
             autocomplete="new-password"
           />
+          <p class="dim">{t.devicesStay}</p>
           {error !== undefined && <Failure error={error} />}
           <Button kind="primary" type="submit" onClick={change}>
             {t.change}

@@ -35,8 +35,8 @@ record AccountPage(Browsers browsers) {
   }
 
   private Answer change(Asked asked, OwnAccount account, Function<String, Answer> again) {
-    Answer done = Answer.to(PATH + "?saved=yes");
     boolean isPassword = asked.fields().containsKey("password");
+    Answer done = Answer.to(PATH + "?saved=" + (isPassword ? "password" : "yes"));
     try {
       if (isPassword) {
         return browsers.signIn(
@@ -61,6 +61,9 @@ record AccountPage(Browsers browsers) {
   private Answer page(Asked asked, Origin at, OwnAccount account, String problem) {
     Pages pages = Pages.of(asked);
     boolean isLocal = browsers.visitor(asked).filter(it -> it.account().local()).isPresent();
+    boolean devicesStay =
+        asked.field("saved").equals("password")
+            && account.devices().stream().anyMatch(it -> !it.isBrowser());
     String passwords =
         pages.input(
                 "account.current",
@@ -85,6 +88,7 @@ record AccountPage(Browsers browsers) {
                     asked.field("saved").isEmpty()
                         ? ""
                         : "<p role=\"status\">" + pages.text("account.saved") + "</p>\n",
+                    pages.problem(devicesStay ? "account.devices.stay" : ""),
                     pages.heading("account.devices"),
                     devices(pages, token, account.devices()),
                     pages.heading("account.mail"),
@@ -118,8 +122,7 @@ record AccountPage(Browsers browsers) {
       String kind =
           pages.text(
               device.isBrowser() ? "account.browser" : "account.device",
-              LocalDate.ofInstant(device.created(), ZoneId.systemDefault())
-                  .format(dates));
+              LocalDate.ofInstant(device.created(), ZoneId.systemDefault()).format(dates));
       list.append(
           "<li><span>%s<small>%s</small></span>%s</li>\n"
               .formatted(
