@@ -16,6 +16,8 @@ SCENARIOS = {
     "older-nodes":
         ALL + LAB + "networks/test_matrix.py::test_beside_releases --releases $(printf '%s/tree ' $all)",
     "homes": LAST + LAB + 'test_homes.py --older "$last/tree"',
+    "access-upgrade":
+        ALL + LAB + 'test_access_upgrade.py --released-package "$(echo "$all" | grep 298a2d0)/cloudy.deb"',
     **{it: f"{LAB}test_{it}.py" for it in "boot cuts sandbox manual refusals checks".split()},
     "mutation": "packaging/mutation/run",
     "arm64": "packaging/test-arm64",

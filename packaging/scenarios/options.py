@@ -21,6 +21,7 @@ USED_BY = {
     "repository": "--repository --released-package",
     "lan": "--suite",
     "test_package.py": "--cuts --released-package",
+    "test_access_upgrade.py": "--released-package",
     "test_life": "--home --all-pairs --steps --released-package",
     "test_network": "--networks --minutes --membership --megabytes --mbit",
     "test_beside_releases": "--releases",
