@@ -25,7 +25,7 @@ describe('apps', { skip: IMAGE ? false : 'needs a container engine' }, () => {
     assert.equal((await refreshed).status(), 202);
     await page
       .getByRole('navigation', { name: t.title })
-      .getByRole('link', { name: words('es').app.pages.apps })
+      .getByRole('link', { name: words('es').app.pages.apps, exact: true })
       .click();
     await page.getByLabel(words('es').common.search).fill('apunta');
     await page.getByText('Apunta cosas').waitFor();
