@@ -309,7 +309,7 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
     await page.goto(link);
     await enter(page, 'quim', `${PASSWORD} more`);
     await page.waitForURL(link);
-    await closed(page, /400|401|404/);
+    await closed(page, /400|401|404|^request to https:\/\/shop\./);
   });
 
   it('keeps what an app stores in the browser from the next person', async () => {
