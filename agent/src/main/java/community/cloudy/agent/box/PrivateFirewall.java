@@ -142,8 +142,8 @@ public final class PrivateFirewall implements EngineListener, AutoCloseable {
     return Optional.of(
             new Exposed(
                 "firewall " + stack,
-                Message.of("containers-exposed", stack, names),
-                failure.orElseGet(() -> Message.of("containers-exposed-fix"))))
+                Message.of("containers-exposed", stack),
+                failure.orElseGet(() -> Message.of("containers-exposed-fix", names))))
         .filter(any -> !open.isEmpty());
   }
 
