@@ -316,9 +316,9 @@ record AppChanges(
     return changed;
   }
 
-  static IntPredicate free(InstalledApp installed, Map<String, byte[]> files) {
+  IntPredicate free(InstalledApp installed, Map<String, byte[]> files) {
     Set<Integer> own = installed.ports(files);
-    return port -> own.contains(port) || FreePorts.isFree(port);
+    return port -> own.contains(port) || FreePorts.beside(stacks).isAvailable(port);
   }
 
   /** What a person wrote is replaced only if somebody says so and a version keeps it. */

@@ -15,17 +15,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
 
 /**
  * Makes the stack of an app: a new one, or the one that was removed with its data kept.
  *
  * @param claim whether a new stack is closed until it has its admin
  * @param fits refuses an app for which the machine will not do
- * @param reserves tells whether no other installation that is under way has chosen a port
  */
 record AppCreation(
-    Stacks stacks, AppChanges changes, boolean claim, Consumer<App> fits, IntPredicate reserves) {
+    Stacks stacks, AppChanges changes, boolean claim, Consumer<App> fits, FreePorts ports) {
   void install(
       String stack,
       AppShelf.Offer offer,
@@ -147,13 +145,8 @@ record AppCreation(
   }
 
   private Map<String, byte[]> newFiles(String stack, AppShelf.Offer offer, Order order) {
-    Set<Integer> others = portsOfApps();
-    Installation made =
-        Form.fill(
-            offer.folder(),
-            order.values(),
-            port -> !others.contains(port) && FreePorts.isFree(port) && reserves.test(port),
-            changes.random());
+
+    Installation made = Form.fill(offer.folder(), order.values(), ports, changes.random());
     Map<String, byte[]> files =
         changes.files(stack, offer, order.byDoor() ? made.behindDoor() : made, Map.of());
     boolean staysClosed =
@@ -161,20 +154,6 @@ record AppCreation(
             || order.values().values().stream().anyMatch(it -> it.startsWith(FieldKind.Port.HERE));
     Map<String, byte[]> closed = claim ? AppClaim.closed(offer.app(), files, staysClosed) : files;
     return claim && order.audience() == Audience.HOUSEHOLD ? AppClaim.forHousehold(closed) : closed;
-  }
-
-  /** A stopped app listens nowhere, and needs its ports back. */
-  private Set<Integer> portsOfApps() {
-    Set<Integer> ports = new TreeSet<>();
-    for (String name : stacks.names()) {
-      try {
-        Map<String, byte[]> files = stacks.appliedFiles(name).content();
-        InstalledApp.among(files).ifPresent(app -> ports.addAll(app.ports(files)));
-      } catch (StackException e) {
-        // It is being removed, or its own check reports its damaged file.
-      }
-    }
-    return ports;
   }
 
   /** A form sends its defaults too, and is the newest version's, which may have more fields. */
@@ -190,12 +169,12 @@ record AppCreation(
     return values;
   }
 
-  private static Map<String, byte[]> keptFiles(
+  private Map<String, byte[]> keptFiles(
       RemovedApp removed, Map<String, String> values, boolean byDoor) {
     App app = removed.installed().app();
     Map<String, byte[]> files =
         Form.change(
-            app, removed.files(), values, AppChanges.free(removed.installed(), removed.files()));
+            app, removed.files(), values, changes.free(removed.installed(), removed.files()));
     Map<String, byte[]> placed = byDoor ? Installation.behindDoor(app, files) : files;
     return AppClaim.isPending(files) ? AppClaim.closed(app, placed, byDoor) : placed;
   }

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
@@ -32,9 +31,6 @@ public final class AppInstaller {
   private final Supplier<FrontDoor> door;
   private final AppChanges changes;
   private final AppUpgrades upgrades;
-
-  /** Nothing listens to the ports of an installation while it pulls its images. */
-  private final Map<Integer, Object> reservedPorts = new ConcurrentHashMap<>();
 
   private volatile BiConsumer<String, AppShelf.Offer> unwell = (stack, offer) -> {};
 
@@ -170,17 +166,14 @@ public final class AppInstaller {
     if (needsHttps(offer.app()) && !door.get().isOpen()) {
       progress.note(Message.of("app-needs-https").toString());
     }
-    Object installation = new Object();
-    try {
+    try (FreePorts ports = FreePorts.beside(stacks)) {
       new AppCreation(
               stacks,
               changes,
               shelf.needsClaim(offer),
               app -> checkMachine(Message.of("action-install", order.id()), app, true),
-              port -> reservedPorts.computeIfAbsent(port, any -> installation).equals(installation))
+              ports)
           .install(stack, offer, order, by, accounts, progress);
-    } finally {
-      reservedPorts.values().removeIf(installation::equals);
     }
     return stack;
   }

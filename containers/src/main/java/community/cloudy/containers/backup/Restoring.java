@@ -189,8 +189,8 @@ final class Restoring {
                         .toList())
                 .filter(it -> !it.isEmpty())
                 .flatMap(save);
-    Optional<IntPredicate> free = copy ? Optional.of(free()) : Optional.empty();
-    try {
+    try (FreePorts ports = FreePorts.beside(stacks)) {
+      Optional<IntPredicate> free = copy ? Optional.of(unpublished().and(ports)) : Optional.empty();
       boolean swarm = archive.manifest().swarm() && !copy;
       restoreAccess();
       stacks
@@ -237,14 +237,13 @@ final class Restoring {
   }
 
   /** The engine may lead a port into a container without listening to it. */
-  private IntPredicate free() {
+  private IntPredicate unpublished() {
     Set<Integer> published =
         engine.containers().list(Map.of()).stream()
             .flatMap(container -> container.ports().stream())
             .map(PublishedPort::port)
             .collect(Collectors.toSet());
-    return port ->
-        !published.contains(port) && !stacks.access().hasPort(port) && FreePorts.isFree(port);
+    return port -> !published.contains(port);
   }
 
   /** Only a restore test keeps the list of links, by which it mounts copies instead. */
