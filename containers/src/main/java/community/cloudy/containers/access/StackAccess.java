@@ -253,7 +253,7 @@ public record StackAccess(
         labels.containsKey("cloudy.service.type")
             && protocol.equals("tcp")
             && !containerPort.contains("-")
-            && labels.getOrDefault("cloudy.service.port", containerPort).equals(containerPort);
+            && SiteLabels.matchPort(labels, containerPort);
     return (closesPorts() || (isSite && staysClosed(service)))
         && !openings.ports().contains(Openings.port(service, containerPort, protocol));
   }

@@ -1,5 +1,6 @@
 package community.cloudy.containers.activation;
 
+import community.cloudy.containers.access.SiteLabels;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Protocol;
@@ -178,7 +179,7 @@ final class Labels {
     String label = labels.getOrDefault(PREFIX + "port", "");
     List<PublishedPort> wanted =
         ports.stream()
-            .filter(port -> label.isEmpty() || label.equals(Integer.toString(port.containerPort())))
+            .filter(port -> SiteLabels.matchPort(labels, Integer.toString(port.containerPort())))
             .toList();
     if (wanted.isEmpty()) {
       throw new IllegalArgumentException(

@@ -3,6 +3,7 @@ package community.cloudy.containers.apps;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.base.RefusedException.Code;
+import community.cloudy.containers.access.SiteLabels;
 import community.cloudy.containers.access.StackAccess;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
@@ -150,8 +151,7 @@ public record RunningApps(Engine engine, Supplier<FrontDoor> door, Supplier<Stri
   }
 
   private static boolean isSite(Container site, PublishedPort port) {
-    String inner = Integer.toString(port.containerPort());
-    return site.labels().getOrDefault(LABEL + "port", inner).equals(inner);
+    return SiteLabels.matchPort(site.labels(), Integer.toString(port.containerPort()));
   }
 
   private Optional<FrontDoor.Route> route(String stack, Container site) {

@@ -2,6 +2,7 @@ package community.cloudy.containers.stacks;
 
 import community.cloudy.base.Message;
 import community.cloudy.containers.access.Openings;
+import community.cloudy.containers.access.SiteLabels;
 import community.cloudy.containers.access.StackAccess;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.PublishedPort;
@@ -143,17 +144,16 @@ final class SitePorts {
           .flatMap(port -> Port.of(port).stream())
           .filter(SitePorts::isSingleTcp)
           .filter(it -> !it.address().startsWith("127.") && BLOCKED.contains(it.published()))
-          .filter(it -> WEB.contains(it.target()) || (hasPages && isSite(labels, it.target())))
+          .filter(
+              it ->
+                  WEB.contains(it.target())
+                      || (hasPages && SiteLabels.matchPort(labels, it.target())))
           .forEach(
               it ->
                   warnings.add(
                       Message.of("port-blocked-by-browsers", it.published(), name).toString()));
     }
     return warnings;
-  }
-
-  private static boolean isSite(Map<String, String> labels, String containerPort) {
-    return labels.getOrDefault("cloudy.service.port", containerPort).equals(containerPort);
   }
 
   private static Stream<Yaml> ports(Yaml.Fields service) {

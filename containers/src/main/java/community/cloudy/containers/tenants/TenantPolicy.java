@@ -1,6 +1,7 @@
 package community.cloudy.containers.tenants;
 
 import community.cloudy.base.Message;
+import community.cloudy.containers.access.SiteLabels;
 import community.cloudy.containers.data.UnnamedVolumes;
 import community.cloudy.containers.policy.Quantity;
 import community.cloudy.containers.policy.Refusal;
@@ -166,7 +167,7 @@ public record TenantPolicy(Tenant tenant, String stack, Yaml.Fields model) {
             .map(TCP::matcher)
             .filter(Matcher::matches)
             .map(it -> it.group(1))
-            .filter(port -> labels.getOrDefault(LABEL + "port", port).equals(port))
+            .filter(port -> SiteLabels.matchPort(labels, port))
             .findFirst()
             .ifPresent(port -> sites.put(name, port));
       }

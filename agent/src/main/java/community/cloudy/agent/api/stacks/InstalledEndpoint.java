@@ -14,6 +14,7 @@ import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.access.AccessStore;
+import community.cloudy.containers.access.SiteLabels;
 import community.cloudy.containers.apps.Field;
 import community.cloudy.containers.apps.FrontDoor;
 import community.cloudy.containers.apps.InstalledApp;
@@ -227,8 +228,7 @@ public final class InstalledEndpoint {
   }
 
   private static boolean isNamed(Map<String, String> labels, PublishedPort port) {
-    String wanted = labels.getOrDefault(LABEL + "port", "");
-    return wanted.isEmpty() || wanted.equals(Integer.toString(port.containerPort()));
+    return SiteLabels.matchPort(labels, Integer.toString(port.containerPort()));
   }
 
   private String url(Map<String, String> labels, PublishedPort port) {
