@@ -58,7 +58,8 @@ final class SquidResources {
       String what,
       @Doc("What the cache had of it.") String cache,
       long millis,
-      @Doc("The URL or file of the list that blocks it.") Optional<String> blocklist) {}
+      @Doc("The URL or file of the list that blocks it.") Optional<String> blocklist,
+      @Doc("The key of the setting that refuses it, or built-in.") Optional<String> rule) {}
 
   record FederationAsked(
       @Doc("As guifi.net exports it; only DELETE forgets a list.") String text) {}
@@ -149,7 +150,8 @@ final class SquidResources {
               trial.millis(),
               trial.status() == 403
                   ? squid.blocklistOf(URI.create(call.text("url")).getHost())
-                  : Optional.empty()));
+                  : Optional.empty(),
+              trial.rule()));
     } catch (IllegalArgumentException e) {
       throw new ServiceException(Code.INVALID, Message.of("url-not-tried", e), e);
     } catch (IOException e) {

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -237,6 +238,36 @@ final class SquidIT {
 
     assertThat(Trial.of(port, origin.url("/page"), maria).cache()).isEqualTo("MISS from attic");
     assertThat(Trial.of(port, origin.url("/page"), maria).cache()).isEqualTo("HIT from attic");
+  }
+
+  @Test
+  void tellsWhoTriesWhichRuleRefuses() throws IOException {
+    start("");
+    String url = origin.url("/");
+    assertThat(rule(url)).isEmpty();
+    assertThat(rule(url.replace("http", "https"))).contains("destinations.connect_ports");
+    assertThat(rule(url.replace(":" + origin.port(), ":" + port)))
+        .contains("destinations.own_ports");
+    assertThat(rule("http://127.0.0.1:" + port)).contains("built-in");
+
+    for (var refusing :
+        Map.of(
+                "destinations.deny", ";,'deny':['0.0.0.0/0']",
+                "destinations.ports", ";,'ports':['80']",
+                "destinations.allow", ";,'allow':['.good.example']",
+                "who.networks", ",'networks':['10.0.0.0/8']",
+                "who.logins", ",'logins':['maria']",
+                "refuse.1", ";;,'refuse':[{'networks':['10.9.9.9']},{'networks':['127.0.0.1']}]")
+            .entrySet()) {
+      squid.reload(settings(refusing.getValue()));
+      await()
+          .ignoreExceptions()
+          .untilAsserted(() -> assertThat(rule(url)).contains(refusing.getKey()));
+    }
+  }
+
+  private Optional<String> rule(String url) throws IOException {
+    return Trial.of(port, url, Optional.of("joan:secret")).rule();
   }
 
   @Test

@@ -111,14 +111,23 @@ public final class ProxyCommand implements Runnable {
                 answer.path("cache").asText().isEmpty()
                     ? ""
                     : " (" + answer.path("cache").asText() + ")"));
-    if (answer.has("blocklist") && !cloudy.wantsJson()) {
-      cloudy
-          .out()
-          .println(
-              "It is on the blocklist "
-                  + Printable.of(answer.path("blocklist").asText())
-                  + ". To allow it, add it to destinations.blocklist_exceptions.");
+    if (!cloudy.wantsJson()) {
+      refusal(answer).map(Printable::of).ifPresent(cloudy.out()::println);
     }
+  }
+
+  private static Optional<String> refusal(JsonNode trial) {
+    if (trial.has("blocklist")) {
+      return Optional.of(
+          "It is on the blocklist %s. To allow it, add it to destinations.blocklist_exceptions."
+              .formatted(trial.path("blocklist").asText()));
+    }
+    return Optional.ofNullable(trial.path("rule").textValue())
+        .map(
+            rule ->
+                rule.equals("built-in")
+                    ? "The proxy always refuses this address, to protect the node."
+                    : "The setting " + rule + " refuses it.");
   }
 
   @Command(

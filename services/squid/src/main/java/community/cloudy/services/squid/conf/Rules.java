@@ -33,6 +33,7 @@ final class Rules {
   private final SquidSettings settings;
   private final Surroundings around;
   private final Lines lines;
+  private int notes;
 
   Rules(SquidSettings settings, Surroundings around, Lines lines) {
     this.settings = settings;
@@ -47,13 +48,15 @@ final class Rules {
     denied();
     ports();
     from();
-    lines.included(included);
+    named("include").included(included);
     onlyTo();
     if (settings.needsLogin()) {
       people();
     }
     refused();
-    lines
+    // Only the owner's rules on replies can refuse after this.
+    named("include")
+        .add("reply_header_add Cloudy-Rule \"%err_code %{cloudy_rule}note\" localhost")
         .add("http_access allow all")
         .add("http_access deny all")
         .add("icp_access deny all")
@@ -61,10 +64,21 @@ final class Rules {
         .blank();
   }
 
+  /**
+   * Notes on each request that gets this far whose rules follow, so that the last note names the
+   * setting that refused it. The line itself never matches.
+   */
+  private Lines named(String setting) {
+    String acl = "cloudy_note" + ++notes;
+    return lines
+        .add("acl " + acl + " annotate_transaction cloudy_rule=" + setting)
+        .add("http_access deny " + acl + " !all");
+  }
+
   private void never() {
-    lines.add("http_access allow localhost manager").add("http_access deny manager");
+    named("built-in").add("http_access allow localhost manager").add("http_access deny manager");
     blocklists();
-    lines
+    named("built-in")
         .add("http_access deny to_localhost")
         .list("acl cloudy_never dst", words(NEVER))
         .list("acl cloudy_never dst", words(around.containers()))
@@ -85,7 +99,7 @@ final class Rules {
     for (BlockedNames list : around.blocklists()) {
       String acl = "cloudy_blocklist_" + ++number;
       // With the digest, another version of the list is another configuration.
-      lines
+      named("destinations.blocklists")
           .comment(list.sha256())
           .add("acl " + acl + " dstdomain -n \"" + Word.of(list.file()).text() + "\"")
           .add("http_access deny " + acl + unless);
@@ -97,7 +111,7 @@ final class Rules {
     if (around.addresses().isEmpty()) {
       return;
     }
-    lines
+    named("destinations.own_ports")
         .list("acl cloudy_node dst", words(around.addresses()))
         .list("acl cloudy_node_ports port", ports(settings.destinations().ownPorts()))
         .add("http_access deny cloudy_node !cloudy_node_ports");
@@ -105,8 +119,11 @@ final class Rules {
 
   private void denied() {
     if (!settings.destinations().homes()) {
-      lines.list("acl cloudy_homes dst", words(HOMES)).add("http_access deny cloudy_homes");
+      named("destinations.homes")
+          .list("acl cloudy_homes dst", words(HOMES))
+          .add("http_access deny cloudy_homes");
     }
+    named("destinations.deny");
     networks(settings.destinations().deny(), "acl cloudy_denied dst")
         .ifPresent(named -> lines.add("http_access deny cloudy_denied"));
     domains(settings.destinations().deny(), "acl cloudy_denied_names dstdomain -n")
@@ -114,9 +131,10 @@ final class Rules {
   }
 
   private void ports() {
-    lines
+    named("destinations.ports")
         .list("acl cloudy_ports port", ports(settings.destinations().ports()))
-        .add("http_access deny !cloudy_ports")
+        .add("http_access deny !cloudy_ports");
+    named("destinations.connect_ports")
         .list("acl cloudy_tunnels port", ports(settings.destinations().connectPorts()))
         .add("http_access deny CONNECT !cloudy_tunnels");
   }
@@ -124,7 +142,7 @@ final class Rules {
   private void from() {
     List<String> networks =
         settings.who().networksOrUsual().stream().map(Network::toString).toList();
-    lines
+    named("who.networks")
         .list("acl cloudy_networks src", words(networks))
         .list("acl cloudy_networks_there dst", words(networks))
         .add("http_access deny !cloudy_networks");
@@ -139,7 +157,7 @@ final class Rules {
     networks(allowed, "acl cloudy_allowed dst").ifPresent(any -> rule.append(" !cloudy_allowed"));
     domains(allowed, "acl cloudy_allowed_names dstdomain -n")
         .ifPresent(any -> rule.append(" !cloudy_allowed_names"));
-    lines.add(rule.toString());
+    named("destinations.allow").add(rule.toString());
   }
 
   private void people() {
@@ -148,7 +166,8 @@ final class Rules {
     People chosen = new People("cloudy_chosen", settings.who().logins(), settings.who().groups());
     chosen.write(lines);
     if (!chosen.areAll()) {
-      lines.add("http_access deny !cloudy_chosen");
+      named(chosen.logins().isEmpty() ? "who.groups" : "who.logins")
+          .add("http_access deny !cloudy_chosen");
     }
   }
 
@@ -156,7 +175,7 @@ final class Rules {
   private void refused() {
     int number = 0;
     for (Refusal no : settings.refuse()) {
-      number++;
+      named("refuse." + number++);
       String name = "cloudy_refused" + number;
       String rule =
           "http_access deny"
@@ -173,6 +192,7 @@ final class Rules {
 
   /** Who is at home at a proxy that keeps its people may not use this one. */
   private void federation(FederationList list) {
+    named("federation");
     int own = settings.federation().proxy() > 0 ? settings.federation().proxy() : list.own();
     FederationList.Mode mode = list.modes().getOrDefault(own, FederationList.Mode.PRIVATE);
     if (!mode.takesOthers() || !settings.federation().accept()) {

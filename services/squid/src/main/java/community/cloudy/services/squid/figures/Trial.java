@@ -23,8 +23,9 @@ import java.util.Optional;
  * @param cache whether it came from the cache, such as {@code HIT from attic}; empty if Squid does
  *     not say
  * @param millis how long it took
+ * @param rule the key of the setting that refuses it, or {@code built-in}
  */
-public record Trial(int status, String what, String cache, long millis) {
+public record Trial(int status, String what, String cache, long millis, Optional<String> rule) {
   private static final Duration PATIENCE = Duration.ofSeconds(15);
 
   /**
@@ -51,7 +52,18 @@ public record Trial(int status, String what, String cache, long millis) {
             ? Exchange.with(here, "CONNECT", host, fields, PATIENCE, 0)
             : Exchange.with(here, "GET", uri.toASCIIString(), fields, PATIENCE, Exchange.MAX_BODY);
     long millis = Duration.ofNanos(System.nanoTime() - start).toMillis();
-    return new Trial(exchange.status(), meaning(exchange, tunnel), cache(exchange), millis);
+    return new Trial(
+        exchange.status(), meaning(exchange, tunnel), cache(exchange), millis, rule(exchange));
+  }
+
+  /** Squid tells this node its own error, which a parent's refusal is not, and its last rule. */
+  private static Optional<String> rule(Exchange exchange) {
+    String[] words = exchange.header("Cloudy-Rule").split(" ", 2);
+    return exchange.status() == 403
+            && words.length == 2
+            && List.of("ERR_ACCESS_DENIED", "ERR_TOO_BIG").contains(words[0])
+        ? Optional.of(words[1])
+        : Optional.empty();
   }
 
   /**

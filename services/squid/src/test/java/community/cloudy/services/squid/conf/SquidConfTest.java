@@ -33,7 +33,7 @@ final class SquidConfTest {
   private static List<String> rules(String json, Surroundings around) throws IOException {
     return SquidConf.of(settings(json), around)
         .lines()
-        .filter(line -> line.startsWith("http_access"))
+        .filter(line -> line.startsWith("http_access") && !line.endsWith(" !all"))
         .toList();
   }
 
@@ -170,7 +170,6 @@ final class SquidConfTest {
             acl cloudy_refused2_when time S 22:00-23:59
             acl cloudy_refused2_when time M 00:00-05:59
             http_access deny cloudy_refused2_when
-            http_access allow all
             """);
   }
 
