@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.services.spi.Ports;
 import community.cloudy.services.spi.TestContext;
+import community.cloudy.services.squid.figures.Trial;
 import community.cloudy.services.squid.settings.SquidSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -118,6 +120,16 @@ final class IncludeIT {
     assertThat(anybody.purge(url("other.example"))).isEqualTo(200);
     assertThat(maria.get(url("other.example"))).isEqualTo(200);
     assertThat(origin.asked()).isEqualTo(4);
+  }
+
+  @Test
+  void downloadsAreBlockedByNameAndByType() throws IOException {
+    startWith("acl programs");
+
+    assertThat(maria.get(origin.url("/setup.EXE"))).isEqualTo(302);
+    assertThat(maria.get(origin.url("/setup.html"))).isEqualTo(200);
+    assertThat(Trial.of(port, origin.url("/film"), Optional.of("maria:secret")).rule())
+        .contains("include");
   }
 
   @Test

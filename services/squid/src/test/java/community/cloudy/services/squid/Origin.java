@@ -31,6 +31,12 @@ final class Origin implements AutoCloseable {
     server.setExecutor(threads);
     server.createContext("/", this::page);
     server.createContext("/halves", this::halves);
+    server.createContext(
+        "/film",
+        exchange -> {
+          exchange.getResponseHeaders().set("Content-Type", "video/mp4");
+          page(exchange);
+        });
     server.start();
   }
 

@@ -271,6 +271,15 @@ final class SquidIT {
   }
 
   @Test
+  void tunnelsToAnAllowedSite() throws IOException {
+    String address = Origin.address().orElseThrow();
+    start(";,'allow':['%s'],'connect_ports':['%d']".formatted(address, origin.port()));
+
+    assertThat(maria().connect(address + ":" + origin.port())).isEqualTo(200);
+    assertThat(anybody().connect(address + ":" + origin.port())).isEqualTo(407);
+  }
+
+  @Test
   void keepsADiskCacheAndLimitsBandwidth() throws IOException {
     start(";;,'disk_mb':20,'pools':[{'each_kbps':100000,'logins':['maria']},{'total_kbps':5000}]");
 
