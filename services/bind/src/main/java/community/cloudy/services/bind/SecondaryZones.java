@@ -26,8 +26,12 @@ final class SecondaryZones {
   static final Duration PERIOD = Duration.ofSeconds(15);
   private static final Logger log = LoggerFactory.getLogger(SecondaryZones.class);
 
-  /** Assumed where the SOA record cannot be asked for, as in the external view. */
-  private static final long USUAL_EXPIRE_SECONDS = Duration.ofDays(1).toSeconds();
+  // BIND's limits for the timers of an SOA record.
+  private static final long MIN_REFRESH_SECONDS = 300;
+  private static final long MAX_EXPIRE_SECONDS = Duration.ofDays(24 * 7).toSeconds();
+
+  /** Zones as they were first seen with their present expiry, before any retry. */
+  private final Map<String, ServedZone> refreshed = new TreeMap<>();
 
   private Set<String> suspects = Set.of();
   private volatile List<Issue> issues = List.of();
@@ -65,7 +69,7 @@ final class SecondaryZones {
     return mayHaveAny ? ServedZone.read(used.settings().statisticsPort()) : List.of();
   }
 
-  private static Optional<Issue> issue(ServedZone zone, InUse used, Dns dns, Instant now)
+  private Optional<Issue> issue(ServedZone zone, InUse used, Dns dns, Instant now)
       throws IOException {
     String subject = "zone " + zone.name();
     if (zone.serial().filter(it -> it >= 0).isEmpty()) {
@@ -78,7 +82,7 @@ final class SecondaryZones {
             ? dns.soa(Name.fromString(zone.name(), Name.root))
             : Optional.empty();
     // Half of the time from when a refresh is due until the zone expires.
-    long margin = soa.map(it -> it.getExpire() - it.getRefresh()).orElse(USUAL_EXPIRE_SECONDS) / 2;
+    long margin = soa.map(SecondaryZones::graceSeconds).orElseGet(() -> seenGraceSeconds(zone)) / 2;
     return zone.expires()
         .filter(at -> now.plusSeconds(margin).isAfter(at))
         .map(
@@ -87,6 +91,23 @@ final class SecondaryZones {
                     subject,
                     Message.of("dns-secondary-expires", zone.name(), at, primaries(zone, used)),
                     now));
+  }
+
+  /** BIND also lengthens a short expiry, but a primary's answer takes that back (RFC 7314). */
+  private static long graceSeconds(SOARecord soa) {
+    return Math.min(soa.getExpire(), MAX_EXPIRE_SECONDS)
+        - Math.max(soa.getRefresh(), MIN_REFRESH_SECONDS);
+  }
+
+  /** For the external view, whose SOA records cannot be asked for. */
+  private long seenGraceSeconds(ServedZone zone) {
+    ServedZone first =
+        refreshed.merge(
+            zone.name(), zone, (old, now) -> old.expires().equals(now.expires()) ? old : now);
+    return first
+        .refresh()
+        .flatMap(due -> first.expires().map(end -> Duration.between(due, end).toSeconds()))
+        .orElse(0L);
   }
 
   /** A zone that is not in the plan comes from a followed server or from an included file. */

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.ZoneTransferException;
 import org.xbill.DNS.ZoneTransferIn;
@@ -162,14 +164,42 @@ final class SecondaryIT {
     await().atMost(Duration.ofMinutes(3)).until(() -> bind.issues().isEmpty());
     secondaryAnswers("www.garden.test", "10.1.2.1");
 
-    SecondaryZones zones = new SecondaryZones();
     Instant now = Instant.now();
     Instant late =
         now.plusSeconds(
             bind.dns().soa(Name.fromString("garden.test.")).orElseThrow().getExpire() * 3 / 4);
-    List.of(now, now).forEach(at -> zones.check(bind.inUse(), bind.dns(), at));
-    assertThat(zones.issues()).isEmpty();
-    List.of(late, late).forEach(at -> zones.check(bind.inUse(), bind.dns(), at));
-    assertThat(zones.issues()).extracting(Issue::code).containsExactly("dns-secondary-expires");
+    assertThat(issuesAt(bind, now)).isEmpty();
+    assertThat(issuesAt(bind, late)).containsExactly("dns-secondary-expires");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"internal, 640", "external, 500"})
+  void shortTimersCountAsBindLengthensThem(String view, int quietSeconds) throws IOException {
+    Files.writeString(
+        Files.createDirectories(folder.resolve("primary/imported/both")).resolve("mill.test.zone"),
+        "@ 60 SOA ns1 dns 1 60 30 600 60\n@ NS ns1\nns1 A 127.0.0.1\n");
+    primary.ready("");
+    Instant before = Instant.now();
+    Bind bind =
+        secondary.ready(
+            """
+            'transfer_key_file': '%s', 'zones': {'mill.test':
+              {'type': 'secondary', 'view': '%s', 'signed': true, 'servers': ['127.0.0.1@%d']}}
+            """
+                .formatted(folder.resolve("primary/keys/transfer.key"), view, primary.port));
+
+    // BIND refreshes it after 225 to 300 s, and drops it after 800 s.
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(issuesAt(bind, Instant.now().plusSeconds(660)))
+                    .containsExactly("dns-secondary-expires"));
+    assertThat(issuesAt(bind, before.plusSeconds(quietSeconds))).isEmpty();
+  }
+
+  private static List<String> issuesAt(Bind bind, Instant time) {
+    SecondaryZones zones = new SecondaryZones();
+    List.of(time, time).forEach(at -> zones.check(bind.inUse(), bind.dns(), at));
+    return zones.issues().stream().map(Issue::code).toList();
   }
 }

@@ -18,9 +18,15 @@ import java.util.Set;
  * @param type {@code primary}, {@code secondary}, …
  * @param serial of what it has; empty if it could not load the zone
  * @param expires when a secondary zone is dropped unless its primary answers
+ * @param refresh when its primary is asked next
  */
 public record ServedZone(
-    String name, String view, String type, Optional<Long> serial, Optional<Instant> expires) {
+    String name,
+    String view,
+    String type,
+    Optional<Long> serial,
+    Optional<Instant> expires,
+    Optional<Instant> refresh) {
   private static final ObjectMapper JSON = Mappers.STRICT;
   private static final Set<String> VIEWS = Set.of("internal", "external");
 
@@ -53,7 +59,8 @@ public record ServedZone(
                   view,
                   type,
                   serial,
-                  Optional.ofNullable(zone.path("expires").textValue()).map(Instant::parse)));
+                  Optional.ofNullable(zone.path("expires").textValue()).map(Instant::parse),
+                  Optional.ofNullable(zone.path("refresh").textValue()).map(Instant::parse)));
         }
       }
     }
