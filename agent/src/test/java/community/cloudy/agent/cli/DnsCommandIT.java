@@ -113,4 +113,26 @@ final class DnsCommandIT {
     assertThat(shell.run("dns", "import", folder.resolve("nothing").toString())).isEqualTo(1);
     assertThat(shell.err()).contains("nothing: there is no such file.");
   }
+
+  @Test
+  void warnsOfAForgottenFinalDot() throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("barn.test.zone"),
+            """
+            www.Barn.test 60 A 10.1.2.6
+            shop CNAME www.barn.test
+            good CNAME www.barn.test.
+            oldbarn.test A 10.1.2.7
+            note TXT "www.barn.test.barn.test."
+            """);
+    assertThat(run("dns", "import", file.toString()).lines().filter(it -> it.startsWith("warning")))
+        .containsExactly(
+            "warning: barn.test.zone:1: www.Barn.test has no final dot, so it means www.Barn.test.barn.test",
+            "warning: barn.test.zone:2: www.barn.test has no final dot, so it means www.barn.test.barn.test");
+
+    file =
+        Files.writeString(folder.resolve("1.10.in-addr.arpa.zone"), "6.2 60 PTR www.barn.test\n");
+    assertThat(run("dns", "import", file.toString())).contains("www.barn.test has no final dot");
+  }
 }

@@ -39,9 +39,14 @@ final class Drafts {
    * @param added records that are not served
    * @param removed records that would no longer be
    * @param leftOut lines of the file that cannot be used, and why
+   * @param warnings lines that are probably mistakes
    */
   record Compared(
-      Zone.Primary zone, List<String> added, List<String> removed, List<String> leftOut) {}
+      Zone.Primary zone,
+      List<String> added,
+      List<String> removed,
+      List<String> leftOut,
+      List<String> warnings) {}
 
   /** Adds a piece to a file; the oldest draft makes place for a new one. */
   synchronized void add(String draft, String file, String text) {
@@ -89,7 +94,7 @@ final class Drafts {
     TreeSet<String> next = new TreeSet<>(lines(wanted, wanted.serial()));
     List<String> added = next.stream().filter(line -> !now.contains(line)).toList();
     List<String> removed = now.stream().filter(line -> !next.contains(line)).toList();
-    return new Compared(wanted, added, removed, content.leftOut());
+    return new Compared(wanted, added, removed, content.leftOut(), content.warnings());
   }
 
   /** Returns whose zone a file is: as its SOA says, or else its name. */

@@ -40,7 +40,8 @@ final class ImportResources {
       List<String> removed,
       int removedTotal,
       List<String> leftOut,
-      int leftOutTotal) {}
+      int leftOutTotal,
+      @Doc("Lines that are probably mistakes.") List<String> warnings) {}
 
   static List<Resource<Bind>> all() {
     return List.of(
@@ -109,7 +110,8 @@ final class ImportResources {
             first(compared.removed()),
             compared.removed().size(),
             first(compared.leftOut()),
-            compared.leftOut().size()));
+            compared.leftOut().size(),
+            first(compared.warnings())));
   }
 
   private static List<String> first(List<String> lines) {

@@ -162,6 +162,7 @@ public final class DnsCommand implements Runnable {
     printLines("+ ", answer.path("added"));
     printLines("- ", answer.path("removed"));
     printLines("left out: ", answer.path("left_out"));
+    printLines("warning: ", answer.path("warnings"));
     if (!cloudy.wantsJson()) {
       cloudy.out().println(yes ? "It is served." : "Nothing has changed yet; --yes serves it.");
     }

@@ -11,6 +11,7 @@ public final class Content {
   private final List<Record> records = new ArrayList<>();
   private final IdentityHashMap<Record, String> places = new IdentityHashMap<>();
   private final List<String> leftOut = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
 
   Content() {}
 
@@ -27,6 +28,15 @@ public final class Content {
   /** Returns what was left out, as {@code hort.zone:12: must …}. */
   public List<String> leftOut() {
     return Collections.unmodifiableList(leftOut);
+  }
+
+  /** Returns what was read as written but is probably a mistake, with its file and line. */
+  public List<String> warnings() {
+    return Collections.unmodifiableList(warnings);
+  }
+
+  void warn(String place, String why) {
+    warnings.add(place + ": " + why);
   }
 
   void leaveOut(String place, String why) {

@@ -135,6 +135,10 @@ public final class MasterFile {
     }
     lastTtl = record.getTTL();
     content.add(record, place);
+    ForgottenDots.in(record, origin).forEach(it -> content.warn(place, it));
+    if (entry.contains("“") && !entry.contains("\"")) {
+      content.warn(place, "typographic quotes become part of the value; write \" instead");
+    }
   }
 
   private static Record record(String entry, Name origin, long ttl) throws IOException {

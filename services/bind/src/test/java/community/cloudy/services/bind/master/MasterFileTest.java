@@ -229,4 +229,12 @@ final class MasterFileTest {
     assertThat(content.leftOut().stream().map(line -> line.split(":", -1)[1]))
         .containsExactlyInAnyOrder("5", "8", "9", "10");
   }
+
+  @Test
+  void warnsOfTypographicQuotesAroundAText() {
+    assertThat(read("a TXT “v=spf1 mx -all”\nb TXT \"say “hi”\"\n").warnings())
+        .singleElement()
+        .asString()
+        .startsWith("mill.zone:1: typographic quotes");
+  }
 }
