@@ -63,6 +63,9 @@ final class BindIT {
     assertThat(bed.dig("note.garden.test", "TXT"))
         .containsExactly("\"say \\\"hi\\\"; {and} (so on)\"");
     assertThat(bed.dig("3.2.1.10.in-addr.arpa", "PTR")).containsExactly("www.garden.test.");
+    assertThat(bed.dig("www.garden.test", "AAAA")).containsExactly("fd00:0:0:0:0:0:0:3");
+    assertThat(bed.dig("3." + "0.".repeat(29) + "d.f.ip6.arpa", "PTR"))
+        .containsExactly("www.garden.test.");
     assertThat(bed.dig("nothing.garden.test", "A")).containsExactly("NXDOMAIN");
   }
 

@@ -141,4 +141,29 @@ final class WorldIT {
       becomes(bind, State.FAILING, "DNSSEC");
     }
   }
+
+  @Test
+  void onePublicNameIsOverriddenAndOnlyTheCommunityMayResolve() throws IOException {
+    try (Bed far = new Bed("far", Files.createDirectory(folder.resolve("far")))) {
+      far.ready(
+          "'port': %d, 'zones': {'far.test': {'records': [{'name': '*', 'type': 'a', 'value': '192.0.2.1'}]}}"
+              .formatted(port));
+      String own =
+          settings
+              + ", 'zones': {'shop.far.test': {'view': 'internal', 'records': [{'type': 'a', 'value': '10.1.2.5'}, {'type': 'a', 'value': '10.1.2.6'}]}}";
+      Bind bind = bed.start(bed.settings(own));
+
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(bed.dig("shop.far.test", "A"))
+                      .containsExactly("10.1.2.5", "10.1.2.6"));
+      assertThat(bed.dig("www.far.test", "A")).containsExactly("192.0.2.1");
+      assertThat(bed.dig("below.shop.far.test", "A")).containsExactly("NXDOMAIN");
+
+      bind.reload(bed.settings(own + ", 'networks': ['10.0.0.0/8']"));
+      assertThat(bed.dig("www.far.test", "A")).containsExactly("REFUSED");
+      assertThat(bed.dig("shop.far.test", "A")).containsExactly("REFUSED");
+    }
+  }
 }
