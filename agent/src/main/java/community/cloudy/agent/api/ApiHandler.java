@@ -174,10 +174,7 @@ final class ApiHandler extends Handler.Abstract {
   private CompletableFuture<Answer> change(
       Request request, Caller caller, Routes.Found found, Query query, byte[] content) {
     String path = request.getHttpURI().getCanonicalPath();
-    // These replace whole lists, and a failed download is empty too.
-    if (content.length == 0
-        && request.getMethod().equals("PUT")
-        && path.startsWith("/v1/modules/")) {
+    if (content.length == 0 && found.route().needsContent()) {
       throw new ApiException(ProblemCode.BAD_REQUEST, Message.of("request-empty"));
     }
     String key = request.getHeaders().get(Repeats.HEADER);

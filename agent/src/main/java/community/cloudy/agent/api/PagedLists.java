@@ -63,6 +63,7 @@ final class PagedLists {
         route.role(),
         route.deed(),
         route.most(),
+        route.needsContent(),
         call -> answer(route, call, list, key));
   }
 

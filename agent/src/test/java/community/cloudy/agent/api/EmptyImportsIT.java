@@ -144,12 +144,32 @@ final class EmptyImportsIT {
                 .isBetween(400, 499);
           }
         }
+        for (String path : replacingPuts()) {
+          all.assertThat(api.send("PUT", path, "", JSON).status()).as(path).isEqualTo(400);
+        }
+        all.assertThat(api.send("PUT", "/v1/agent/tags", "", JSON).status()).isEqualTo(200);
         all.assertThat(lists(api, ignores)).isEqualTo(before);
         all.assertAll();
       } finally {
         MODULES.forEach(it -> shell.run("module", "disable", it));
       }
     }
+  }
+
+  /** Returns a path for each PUT, except those that keep what a request leaves out. */
+  private static List<String> replacingPuts() throws IOException {
+    List<String> merging =
+        List.of(
+            "/v1/agent/tags",
+            "/v1/stacks/{name}",
+            "/v1/users/{name}/profile",
+            "/v1/whoami/profile");
+    return reference("api")
+        .filter(it -> it.startsWith("### PUT "))
+        .map(it -> it.substring(8))
+        .filter(it -> !merging.contains(it))
+        .map(it -> it.replaceAll("\\{\\w+}", "squid"))
+        .toList();
   }
 
   /** Makes a shared folder that ignores some files, and returns the path of that list. */

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
  * @param role the least a caller must have; empty means that anybody may call
  * @param deed what the audit log calls it; empty for what is not written there
  * @param most bytes its requests may carry
+ * @param needsContent whether a request without content is refused, and not taken for {@code {}}
  * @param endpoint does it
  */
 public record Route(
@@ -25,12 +26,16 @@ public record Route(
     Optional<Role> role,
     Optional<Deed> deed,
     int most,
+    boolean needsContent,
     Endpoint endpoint) {
   public static final String LOGOUT = "/v1/logout";
 
   private static final int USUAL = 64 * 1024;
 
-  /** Returns a route whose requests carry as much as most do. */
+  /**
+   * Returns a route whose requests carry as much as most do. A {@code PUT} needs content, because
+   * it replaces something and a failed download is empty too.
+   */
   public Route(
       String id,
       String method,
@@ -39,7 +44,7 @@ public record Route(
       Optional<Role> role,
       Optional<Deed> deed,
       Endpoint endpoint) {
-    this(id, method, path, parameters, role, deed, USUAL, endpoint);
+    this(id, method, path, parameters, role, deed, USUAL, method.equals("PUT"), endpoint);
   }
 
   /** Answers calls; throws {@link ApiException} or fails with one to refuse. */
@@ -63,7 +68,14 @@ public record Route(
 
   /** Returns the same for requests that carry up to {@code bytes}. */
   public Route carrying(int bytes) {
-    return new Route(id, method, path, parameters, role, deed, bytes, endpoint);
+    return new Route(id, method, path, parameters, role, deed, bytes, needsContent, endpoint);
+  }
+
+  /**
+   * Returns the same for a {@code PUT} that keeps what a request leaves out, so needs no content.
+   */
+  public Route merging() {
+    return new Route(id, method, path, parameters, role, deed, most, false, endpoint);
   }
 
   public boolean changes() {

@@ -127,7 +127,8 @@ public final class CommunityRoutes {
             VIEWER,
             "/v1/agent/tags",
             call -> CompletableFuture.completedFuture(tags.answer())),
-        Route.put("changeTags", OPERATOR, "/v1/agent/tags", Deed.of("tags.change"), tags::change));
+        Route.put("changeTags", OPERATOR, "/v1/agent/tags", Deed.of("tags.change"), tags::change)
+            .merging());
   }
 
   /** Returns the routes of revocations, which write to the disk on {@code blocking}. */

@@ -19,6 +19,7 @@ public final class Operation {
   private final ObjectNode json = Json.object();
   private final Schemas schemas;
   private final boolean takesQuery;
+  private final boolean needsContent;
   private final ObjectNode answer;
 
   /**
@@ -29,6 +30,7 @@ public final class Operation {
   public Operation(Route route, String summary, int status, Schemas schemas) {
     this.schemas = schemas;
     takesQuery = !route.parameters().isEmpty();
+    needsContent = route.needsContent();
     json.put("operationId", route.id()).put("summary", summary);
     json.putArray("parameters");
     route.path().names().forEach(name -> parameter(name, "path", text()));
@@ -68,7 +70,7 @@ public final class Operation {
     }
     ObjectNode body = json.putObject("requestBody");
     content(body, "application/json", type, true);
-    body.put("required", schemas.isRequired(type));
+    body.put("required", needsContent || schemas.isRequired(type));
     return this;
   }
 

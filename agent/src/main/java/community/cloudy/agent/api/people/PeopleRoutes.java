@@ -53,18 +53,20 @@ public final class PeopleRoutes {
             login::password),
         Route.get("ownProfile", GUEST, "/v1/whoami/profile", profiles::showOwn),
         Route.put(
-            "setOwnProfile",
-            GUEST,
-            "/v1/whoami/profile",
-            Deed.of("profile.change"),
-            profiles::changeOwn),
+                "setOwnProfile",
+                GUEST,
+                "/v1/whoami/profile",
+                Deed.of("profile.change"),
+                profiles::changeOwn)
+            .merging(),
         Route.get("profile", ADMIN, "/v1/users/{name}/profile", profiles::show),
         Route.put(
-            "setProfile",
-            ADMIN,
-            "/v1/users/{name}/profile",
-            Deed.of("user.profile"),
-            profiles::change),
+                "setProfile",
+                ADMIN,
+                "/v1/users/{name}/profile",
+                Deed.of("user.profile"),
+                profiles::change)
+            .merging(),
         Route.open("recoverPassword", "POST", "/v1/login/recovery", recovery::recover),
         Route.get("recoveryCode", ADMIN, "/v1/recovery-code", recovery::show),
         Route.post(

@@ -43,6 +43,7 @@ public final class StackRoutes {
             .carrying(StacksEndpoint.MAX_BODY),
         Route.get("stack", VIEWER, one, endpoint::one),
         Route.put("putStack", OPERATOR, one, Deed.of("stack.update"), endpoint::put)
+            .merging()
             .carrying(StacksEndpoint.MAX_BODY),
         Route.delete(
             "removeStack",
@@ -81,6 +82,7 @@ public final class StackRoutes {
             Optional.of(OPERATOR),
             Optional.empty(),
             StacksEndpoint.MAX_BODY,
+            false,
             imports::add),
         Route.post(
             "checkImport",

@@ -43,6 +43,7 @@ public final class TenantGuard {
         route.role(),
         route.deed(),
         route.most(),
+        route.needsContent(),
         call -> call.caller().isTenant() ? inTurn(route, call) : route.endpoint().answer(call));
   }
 
