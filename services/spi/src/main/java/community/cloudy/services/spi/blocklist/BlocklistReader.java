@@ -91,7 +91,7 @@ final class BlocklistReader {
       } else if (line.length() == MAX_LINE) {
         throw new InvalidValueException(Message.of("blocklist-not-names"));
       } else if (c != 0xfeff) {
-        line.append((char) c);
+        line.append(Character.isSpaceChar(c) ? ' ' : (char) c);
       }
     }
     take(line, out);

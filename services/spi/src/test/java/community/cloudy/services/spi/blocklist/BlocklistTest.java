@@ -53,7 +53,7 @@ final class BlocklistTest {
         fe80::1%lo0 localhost
         0.0.0.0 0.0.0.0
         0.0.0.0\tx.ads.example Ads.example. # two
-        b-ads.example
+        \u00a00.0.0.0\u00a0b-ads.example\u00a0# from a web page
         *.càmping.example
         ! adblock
         ||track.example^
