@@ -18,6 +18,8 @@ export const bind = texts(
     lookup: 'Look up a name',
     ask: 'Look up',
     answer: 'Answer',
+    blocked: (list: string) =>
+      `Blocked by the list ${list}. To allow it, add an exception in the advanced settings.`,
   },
   {
     zones: 'Zones',
@@ -36,6 +38,8 @@ export const bind = texts(
     lookup: 'Consulta un nom',
     ask: 'Consulta',
     answer: 'Resposta',
+    blocked: (list) =>
+      `El bloqueja la llista ${list}. Per permetre’l, afegiu una excepció a la configuració avançada.`,
   },
   {
     zones: 'Zonas',
@@ -54,5 +58,7 @@ export const bind = texts(
     lookup: 'Consultar un nombre',
     ask: 'Consultar',
     answer: 'Respuesta',
+    blocked: (list) =>
+      `Lo bloquea la lista ${list}. Para permitirlo, añada una excepción en la configuración avanzada.`,
   },
 );

@@ -125,7 +125,7 @@ function Lookup() {
   const t = bind();
   const name = useRef<HTMLInputElement>(null);
   const type = useRef<HTMLSelectElement>(null);
-  const [found, setFound] = useState<{ outcome: string; records: Entry[] }>();
+  const [found, setFound] = useState<{ outcome: string; records: Entry[]; blocklist?: string }>();
   const ask = async () => {
     if (!name.current!.reportValidity()) return;
     const query = new URLSearchParams({
@@ -147,8 +147,8 @@ function Lookup() {
       </div>
       {found && (
         <div role="status">
-          <p>{found.outcome}</p>
-          <Entries records={found.records} caption={t.answer} />
+          <p class="wrap">{found.blocklist ? t.blocked(found.blocklist) : found.outcome}</p>
+          {found.records.length > 0 && <Entries records={found.records} caption={t.answer} />}
         </div>
       )}
     </Card>

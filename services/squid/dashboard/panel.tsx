@@ -19,6 +19,14 @@ interface Traffic {
   hit_ratio: number;
 }
 
+interface Tried {
+  status: number;
+  what: string;
+  millis: number;
+  blocklist?: string;
+  rule?: string;
+}
+
 export function SquidPanel() {
   const t = squid();
   const live = useLive<{ traffic: Traffic }>(`${BASE}/statistics`, CHANGES);
@@ -49,18 +57,20 @@ export function SquidPanel() {
   );
 }
 
+function outcome({ status, what, millis, blocklist, rule }: Tried) {
+  const t = squid();
+  if (blocklist) return t.blocked(blocklist);
+  if (rule) return rule === 'built-in' ? t.builtIn : t.refused(rule);
+  return t.trial(status, what, millis);
+}
+
 function Trial() {
   const t = squid();
   const url = useRef<HTMLInputElement>(null);
-  const [found, setFound] = useState('');
+  const [found, setFound] = useState<Tried>();
   const run = async () => {
     if (!url.current!.reportValidity()) return;
-    const answer = await call<{ status: number; what: string; millis: number }>(
-      'POST',
-      `${BASE}/trial`,
-      { url: url.current!.value },
-    );
-    setFound(t.trial(answer.status, answer.what, answer.millis));
+    setFound(await call<Tried>('POST', `${BASE}/trial`, { url: url.current!.value }));
   };
   return (
     <Card title={t.try}>
@@ -68,7 +78,7 @@ function Trial() {
         <input ref={url} type="url" required placeholder="http://example.org/" />
       </Field>
       <Button onClick={run}>{t.try}</Button>
-      <p role="status">{found}</p>
+      <div role="status">{found && <p class="wrap">{outcome(found)}</p>}</div>
     </Card>
   );
 }

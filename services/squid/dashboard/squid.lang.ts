@@ -13,6 +13,10 @@ export const squid = texts(
     try: 'Test a web address',
     url: 'Address',
     trial: (status: number, what: string, millis: number) => `${status} ${what}, ${millis} ms`,
+    blocked: (list: string) =>
+      `Blocked by the list ${list}. To allow it, add an exception in the advanced settings.`,
+    refused: (key: string) => `The setting ${key} refuses it.`,
+    builtIn: 'The proxy always refuses this address, to protect the box.',
     noPeople: 'No data yet.',
   },
   {
@@ -27,6 +31,10 @@ export const squid = texts(
     try: 'Prova una adreça web',
     url: 'Adreça',
     trial: (status, what, millis) => `${status} ${what}, ${millis} ms`,
+    blocked: (list) =>
+      `La bloqueja la llista ${list}. Per permetre-la, afegiu una excepció a la configuració avançada.`,
+    refused: (key) => `La rebutja l’opció ${key}.`,
+    builtIn: 'El proxy sempre rebutja aquesta adreça, per protegir l’equip.',
     noPeople: 'Encara no hi ha dades.',
   },
   {
@@ -41,6 +49,10 @@ export const squid = texts(
     try: 'Probar una dirección web',
     url: 'Dirección',
     trial: (status, what, millis) => `${status} ${what}, ${millis} ms`,
+    blocked: (list) =>
+      `La bloquea la lista ${list}. Para permitirla, añada una excepción en la configuración avanzada.`,
+    refused: (key) => `La rechaza la opción ${key}.`,
+    builtIn: 'El proxy siempre rechaza esta dirección, para proteger el equipo.',
     noPeople: 'Todavía no hay datos.',
   },
 );

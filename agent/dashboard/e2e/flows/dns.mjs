@@ -58,6 +58,12 @@ describe('the DNS server', () => {
       return true;
     });
 
+    // Blocklists need recursion, which this server lacks; BlocklistsIT has the real answer.
+    const json = { outcome: 'NXDOMAIN', records: [], blocklist: '/etc/ads' };
+    await page.route(/bind\/lookup/, (route) => route.fulfill({ json }));
+    await button(lookup, t.bind.ask).click();
+    await lookup.getByText(t.bind.blocked('/etc/ads')).waitFor();
+
     // One probe that fails, as when named reloads, must not take away what is being looked at.
     const failing = { serving: false, health: 'failing', evidence: 'silent', evidence_said: null };
     await page.route(/modules\/bind$/, async (route) => {

@@ -164,6 +164,13 @@ describe('the proxy', { skip: LDAP ? false : 'needs a directory' }, () => {
       .getByRole('status')
       .getByText(/^[2-5]\d\d /)
       .waitFor();
+    await trial.getByLabel(t.url).fill(stage.page.replace('http', 'https'));
+    await button(trial, t.try).click();
+    await trial.getByText(t.refused('destinations.connect_ports')).waitFor();
+    const json = { status: 403, what: '', millis: 1, blocklist: '/etc/ads' };
+    await page.route(/squid\/trial$/, (route) => route.fulfill({ json }));
+    await button(trial, t.try).click();
+    await trial.getByText(t.blocked('/etc/ads')).waitFor();
     await closed(page, RESTARTS);
   });
 });

@@ -55,9 +55,9 @@ public record Destinations(
             max = 16)
         List<Source> blocklists,
     @Setting(
-            value = "Domains that no blocklist blocks, with their subdomains",
-            ca = "Dominis que cap llista no bloqueja, amb els seus subdominis",
-            es = "Dominios que ninguna lista bloquea, con sus subdominios",
+            value = "Exceptions: domains that no blocklist blocks, with their subdomains",
+            ca = "Excepcions: dominis que cap llista no bloqueja, amb els seus subdominis",
+            es = "Excepciones: dominios que ninguna lista bloquea, con sus subdominios",
             max = 1000)
         List<Domain> blocklistExceptions) {
   /** Makes one without blocklists. */
