@@ -7,11 +7,13 @@ import community.cloudy.base.Printable;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.ProbeResults;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.ServiceInstance;
 import community.cloudy.services.spi.ServiceModule;
 import community.cloudy.services.spi.Status;
+import community.cloudy.services.spi.SubjectStatus;
 import community.cloudy.services.spi.restore.OffSite;
 import java.time.Duration;
 import java.time.Instant;
@@ -282,8 +284,14 @@ final class HostedModule<C extends Record, I extends ServiceInstance<C>> {
         instance
             .map(HostedModule::status)
             .orElseGet(() -> Status.of(new Health(health(now), reason)));
+    List<SubjectStatus> subjects =
+        results().stream().flatMap(it -> it.statuses().stream()).toList();
     List<Issue> issues =
-        Stream.concat(ownIssue(now, status).stream(), reported().stream())
+        Stream.of(
+                ownIssue(now, status).stream(),
+                reported().stream(),
+                subjects.stream().flatMap(it -> it.issue().stream()))
+            .flatMap(it -> it)
             .limit(MAX_ISSUES)
             .map(HostedModule::printable)
             .toList();
@@ -301,7 +309,18 @@ final class HostedModule<C extends Record, I extends ServiceInstance<C>> {
         status,
         shown.since(),
         issues,
-        health == Health.State.UNKNOWN && isIdle());
+        health == Health.State.UNKNOWN && isIdle(),
+        subjects);
+  }
+
+  /** Returns the results for its subjects. A module that fails at that hides no other's. */
+  List<ProbeResults> results() {
+    try {
+      return instance.map(ServiceInstance::subjects).orElse(List.of());
+    } catch (RuntimeException | LinkageError e) {
+      log.warn("A module cannot list its subjects module={}", id(), e);
+      return List.of();
+    }
   }
 
   /** Notes why services could not be announced, by their ids. */

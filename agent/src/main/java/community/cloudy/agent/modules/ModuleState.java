@@ -6,6 +6,7 @@ import community.cloudy.gossip.discovery.Health;
 import community.cloudy.services.spi.Descriptor;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.Status;
+import community.cloudy.services.spi.SubjectStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param since when phase and health became so
  * @param issues all that is wrong with it, its own failing health included
  * @param idle whether it has nothing to do yet
+ * @param subjects how each of its zones, folders or the like is
  */
 public record ModuleState(
     Descriptor descriptor,
@@ -28,10 +30,12 @@ public record ModuleState(
     Status status,
     Instant since,
     List<Issue> issues,
-    boolean idle) {
-  /** Copies the list. */
+    boolean idle,
+    List<SubjectStatus> subjects) {
+  /** Copies the lists. */
   public ModuleState {
     issues = List.copyOf(issues);
+    subjects = List.copyOf(subjects);
   }
 
   /** Makes one without issues. */
@@ -41,7 +45,7 @@ public record ModuleState(
       Phase phase,
       Status status,
       Instant since) {
-    this(descriptor, config, phase, status, since, List.of(), false);
+    this(descriptor, config, phase, status, since, List.of(), false, List.of());
   }
 
   /**

@@ -145,7 +145,6 @@ record AppCreation(
   }
 
   private Map<String, byte[]> newFiles(String stack, AppShelf.Offer offer, Order order) {
-
     Installation made = Form.fill(offer.folder(), order.values(), ports, changes.random());
     Map<String, byte[]> files =
         changes.files(stack, offer, order.byDoor() ? made.behindDoor() : made, Map.of());

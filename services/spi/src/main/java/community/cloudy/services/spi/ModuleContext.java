@@ -69,6 +69,13 @@ public interface ModuleContext {
   /** Returns the time of day. */
   InstantSource clock();
 
+  /**
+   * Makes a store for probe results, on the node's clocks; see {@link ServiceInstance#subjects}.
+   */
+  default ProbeResults probeResults(Subject.Kind kind, Duration period, int confirmations) {
+    return new ProbeResults(kind, period, confirmations, clock(), System::nanoTime);
+  }
+
   /** Returns chance that cannot be foreseen; safe for many threads. */
   RandomGenerator random();
 

@@ -44,6 +44,20 @@ public interface ServiceInstance<C extends Record> extends AutoCloseable {
   }
 
   /**
+   * Returns the results for its subjects, such as zones. The node lists their issues, so {@link
+   * #issues} need not. Cheap, from any thread.
+   */
+  default List<ProbeResults> subjects() {
+    return List.of();
+  }
+
+  /**
+   * Probes its {@link #subjects} once, because somebody asks; blocks, on any thread. The node has
+   * just probed its workloads.
+   */
+  default void probe() {}
+
+  /**
    * Tells whether a subject left {@link #issues} because it is no longer checked, and not because
    * it works again.
    */

@@ -28,11 +28,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import org.slf4j.LoggerFactory;
 
 /** A context with real workloads, looked at often; what the community is, the test says. */
 public final class TestContext implements ModuleContext, AutoCloseable {
+  private final AtomicLong skipped = new AtomicLong();
   private static final Times OFTEN =
       new Times(
           Duration.ofMillis(200),
@@ -311,5 +313,16 @@ public final class TestContext implements ModuleContext, AutoCloseable {
     timer.shutdownNow();
     made.forEach(Workload::close);
     workloads.endAll();
+  }
+
+  @Override
+  public ProbeResults probeResults(Subject.Kind kind, Duration period, int confirmations) {
+    return new ProbeResults(
+        kind, period, confirmations, clock(), () -> System.nanoTime() + skipped.get());
+  }
+
+  /** Makes all probe results so much older. */
+  public void ageResults(Duration time) {
+    skipped.addAndGet(time.toNanos());
   }
 }
