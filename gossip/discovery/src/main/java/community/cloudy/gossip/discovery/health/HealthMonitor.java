@@ -8,6 +8,7 @@ import community.cloudy.gossip.serf.transport.Scheduler;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -192,7 +193,7 @@ public final class HealthMonitor implements AutoCloseable {
           () -> {
             Health result = probe(there);
             try {
-              scheduler.schedule(0, () -> done(result));
+              scheduler.schedule(0, () -> done(there, result));
             } catch (RejectedExecutionException e) {
               log.debug("the owner has ended before the probe of service={}", id);
             }
@@ -208,12 +209,28 @@ public final class HealthMonitor implements AutoCloseable {
       }
     }
 
-    private void done(Health result) {
+    /** Services with the same plan and target share a probe, as all sites of a reverse proxy do. */
+    private void done(Target there, Health result) {
       probing.remove(id);
+      if (watches.get(id) == this) {
+        for (Watch other : List.copyOf(watches.values())) {
+          if (other == this) {
+            probed(result, 0);
+          } else if (other.plan.equals(plan)
+              && !probing.contains(other.id)
+              && other.target.get().equals(there)) {
+            // Its own probe is due only if this one's next does not come.
+            other.probed(result, plan.timeout().plus(plan.recheck()).toNanos());
+          }
+        }
+      }
+    }
+
+    private void probed(Health result, long delayNanos) {
       if (watches.get(id) == this) {
         boolean news = take(result);
         Duration wait = thresholds.contradicted() ? plan.recheck() : plan.interval();
-        after(wait.toNanos(), this::probe);
+        after(wait.toNanos() + delayNanos, this::probe);
         tell(news);
       }
     }
@@ -222,6 +239,8 @@ public final class HealthMonitor implements AutoCloseable {
       boolean news = take(result);
       if (isPushed()) {
         awaitPush();
+      } else if (news) {
+        after(plan.recheck().toNanos(), this::probe);
       }
       tell(news);
     }

@@ -274,4 +274,31 @@ class HealthMonitorTest {
     assertThat(changes).containsExactly("game UNKNOWN no answer");
     assertThat(probesOf(target(80))).isLessThanOrEqualTo(4);
   }
+
+  @Test
+  void servicesAtOneTargetShareAProbeAndOutliveEachOther() {
+    List<String> ids = List.of("a", "b", "c");
+    ids.forEach(id -> start(id, 80, GOOD));
+    time.pass(seconds(60));
+    assertThat(probesOf(target(80))).isBetween(5, 7);
+    servers.put(target(80), BAD);
+    time.pass(seconds(15));
+    assertThat(changes).contains("a FAILING bad", "b FAILING bad", "c FAILING bad");
+
+    for (String id : ids) {
+      int before = probesOf(target(80));
+      time.pass(seconds(20));
+      assertThat(probesOf(target(80))).isGreaterThan(before);
+      monitor.stop(id);
+    }
+  }
+
+  @Test
+  void aPushedFailureOfAProbedServiceIsCheckedSoon() {
+    start("web", 80, GOOD);
+    time.pass(seconds(3));
+    List.of(BAD, BAD, BAD).forEach(it -> monitor.push("web", it));
+    time.pass(seconds(5));
+    assertThat(changes).containsExactly("web OK good", "web FAILING bad", "web OK good");
+  }
 }
