@@ -29,7 +29,8 @@ public interface Workload extends AutoCloseable {
   /**
    * How it is.
    *
-   * @param health what its {@link Readiness} saw last; why it ended if it waits
+   * @param health what its {@link Readiness} saw last, or unknown if that is too long ago; why it
+   *     ended if it waits
    * @param since when the phase began
    * @param pid of the process, where there is one
    * @param restarts how often it has ended by itself since it was told to start
@@ -48,6 +49,12 @@ public interface Workload extends AutoCloseable {
    * @throws ServiceException if it does not within {@code atMost}, with what was last seen
    */
   void awaitReady(Duration atMost);
+
+  /**
+   * Checks it now and waits for that one result, which {@link #state} then has. Returns at once if
+   * it does not run, and after half a minute if the check hangs.
+   */
+  default void probe() {}
 
   /** Ends it, wants it to run again, and returns at once. */
   void restart();

@@ -24,6 +24,9 @@ interface Body {
   /** Does what is due from time to time. */
   void tidy();
 
+  /** Releases what it holds in the agent; the workload runs on. */
+  default void close() {}
+
   /** From a start to an end. */
   interface Life {
     boolean isAlive();

@@ -7,7 +7,10 @@ import community.cloudy.containers.engine.ContainerDetail;
 import community.cloudy.containers.engine.ContainerRequest;
 import community.cloudy.containers.engine.ContainerState;
 import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.engine.EngineEvent;
 import community.cloudy.containers.engine.EngineException;
+import community.cloudy.containers.engine.EngineListener;
+import community.cloudy.containers.engine.EngineStatus;
 import community.cloudy.containers.engine.EngineStream;
 import community.cloudy.containers.engine.LogOptions;
 import community.cloudy.containers.policy.Exceptions;
@@ -42,6 +45,7 @@ final class ContainerBody implements Body {
   private final Exceptions exceptions;
   private final String name;
   private final String madeAs;
+  private Runnable unsubscribe = () -> {};
 
   /**
    * Makes the body of the container that {@code request} names.
@@ -138,6 +142,12 @@ final class ContainerBody implements Body {
   public void tidy() {}
 
   @Override
+  public void close() {
+    unsubscribe.run();
+    unsubscribe = () -> {};
+  }
+
+  @Override
   public Duration stopWithin() {
     return STOP;
   }
@@ -191,6 +201,23 @@ final class ContainerBody implements Body {
     }
 
     @Override
-    public void onEnd(Runnable woken) {}
+    public void onEnd(Runnable woken) {
+      close();
+      unsubscribe =
+          engine.listen(
+              new EngineListener() {
+                @Override
+                public void event(EngineEvent event) {
+                  if (event.id().equals(id)) {
+                    woken.run();
+                  }
+                }
+
+                @Override
+                public void status(EngineStatus status) {
+                  woken.run();
+                }
+              });
+    }
   }
 }

@@ -3,6 +3,7 @@ package community.cloudy.services.spi.workload;
 import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.services.spi.ProbeResults;
 import community.cloudy.services.spi.Readiness;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,12 +25,14 @@ import org.slf4j.LoggerFactory;
 final class Supervised implements Workload {
   private static final Logger log = LoggerFactory.getLogger(Supervised.class);
   private static final Duration GRACE = Duration.ofSeconds(10);
+  private static final Duration PROBED_WITHIN = Duration.ofSeconds(30);
 
   private final String name;
   private final Body body;
   private final Readiness ready;
   private final Times times;
   private final InstantSource clock;
+  private final LongSupplier nanos;
   private final Wishes wishes;
   private final Thread thread;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
@@ -39,13 +43,23 @@ final class Supervised implements Workload {
   private int badEnds;
   private Instant filesChecked = Instant.EPOCH;
   private Set<String> replaced = Set.of();
+  private long changedAt;
+  private volatile long expiresAt;
+  private volatile boolean isAnnounced = true;
 
-  Supervised(String name, Body body, Readiness ready, Times times, InstantSource clock) {
+  Supervised(
+      String name,
+      Body body,
+      Readiness ready,
+      Times times,
+      InstantSource clock,
+      LongSupplier nanos) {
     this.name = name;
     this.body = body;
     this.ready = ready;
     this.times = times;
     this.clock = clock;
+    this.nanos = nanos;
     startedAt = clock.instant();
     nextStart = startedAt;
     wishes = new Wishes(startedAt);
@@ -66,6 +80,8 @@ final class Supervised implements Workload {
       }
     } catch (InterruptedException e) {
       // Closed.
+    } finally {
+      body.close();
     }
   }
 
@@ -161,6 +177,9 @@ final class Supervised implements Workload {
       seen = ready.look();
     } catch (IOException e) {
       seen = new Health(Health.State.FAILING, Message.from(e));
+    } catch (RuntimeException | LinkageError e) {
+      log.debug("A readiness check failed name={}", name, e);
+      seen = new Health(Health.State.UNKNOWN, Message.of("probe-failed", e.toString()));
     }
     boolean works = seen.state() == Health.State.OK;
     boolean worked = wishes.state().phase() == Phase.RUNNING;
@@ -170,15 +189,20 @@ final class Supervised implements Workload {
 
   private void show(Phase phase, Health health) {
     OptionalLong pid = life.map(Body.Life::pid).orElse(OptionalLong.empty());
-    State before = wishes.show(phase, health, pid, clock.instant());
+    State before = state();
+    Duration period = isAnnounced ? times.look() : times.seldom();
+    expiresAt = nanos.getAsLong() + ProbeResults.validity(period).toNanos();
+    wishes.show(phase, health, pid, clock.instant());
     if (before.phase() != phase || before.health().state() != health.state()) {
+      changedAt = nanos.getAsLong();
       listeners.forEach(Runnable::run);
     }
   }
 
   private Duration untilNext() {
     if (life.isPresent()) {
-      return Wishes.isOk(wishes.state()) ? times.look() : times.soon();
+      Duration lasting = Duration.ofNanos(wishes.isAwaited() ? 0 : nanos.getAsLong() - changedAt);
+      return times.pause(Wishes.isOk(wishes.state()), lasting, isAnnounced);
     }
     Duration wait = Duration.between(clock.instant(), nextStart);
     boolean sane = wishes.isWanted() && wait.compareTo(times.lastWait()) < 0;
@@ -230,8 +254,36 @@ final class Supervised implements Workload {
   }
 
   @Override
+  public void probe() {
+    try {
+      wishes.awaitProbe(PROBED_WITHIN);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Says whether an announcement depends on its checks; if that is new, it is checked at once. */
+  void setAnnounced(boolean announced) {
+    boolean before = isAnnounced;
+    isAnnounced = announced;
+    if (announced && !before) {
+      wishes.wake();
+    }
+  }
+
+  boolean isClosed() {
+    return wishes.isClosed();
+  }
+
+  @Override
   public State state() {
-    return wishes.state();
+    State last = wishes.state();
+    if (!Wishes.isOk(last) || nanos.getAsLong() - expiresAt < 0) {
+      return last;
+    }
+    Health expired =
+        new Health(Health.State.UNKNOWN, Message.of("probe-expired", last.health().message()));
+    return new State(last.phase(), expired, last.since(), last.pid(), last.restarts());
   }
 
   @Override

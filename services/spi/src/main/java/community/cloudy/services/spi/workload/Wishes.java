@@ -21,6 +21,7 @@ final class Wishes {
   private long looksWanted;
   private long looksDone;
   private int ends;
+  private int waiters;
   private State state;
 
   Wishes(Instant now) {
@@ -43,7 +44,7 @@ final class Wishes {
     notifyAll();
   }
 
-  /** Says that the workload may have ended. */
+  /** Says that the workload may have ended or failed. */
   synchronized void wake() {
     woken = true;
     notifyAll();
@@ -82,12 +83,11 @@ final class Wishes {
     ends++;
   }
 
-  /** Shows where it is now; returns what was shown before. */
-  synchronized State show(Phase phase, Health health, OptionalLong pid, Instant now) {
+  /** Shows where it is now. */
+  synchronized void show(Phase phase, Health health, OptionalLong pid, Instant now) {
     State before = state;
     state = new State(phase, health, phase == before.phase() ? before.since() : now, pid, ends);
     notifyAll();
-    return before;
   }
 
   /** Waits until the thread has something to do: a wish, an end, or that {@code atMost} is over. */
@@ -98,8 +98,24 @@ final class Wishes {
 
   private boolean isCalled() {
     boolean stopped = state.phase() == Phase.STOPPED;
-    boolean asked = state.phase() == Phase.RUNNING && looksDone < looksWanted;
+    boolean asked = runs() && looksDone < looksWanted;
     return closed || again || woken || wanted == stopped || asked;
+  }
+
+  private boolean runs() {
+    return state.phase() == Phase.RUNNING || state.phase() == Phase.STARTING;
+  }
+
+  /** Waits for the result of a check that begins from now on. */
+  synchronized void awaitProbe(Duration atMost) throws InterruptedException {
+    long look = ++looksWanted;
+    notifyAll();
+    await(atMost, () -> closed || !runs() || looksDone >= look);
+  }
+
+  /** Tells whether anybody waits for it to work. */
+  synchronized boolean isAwaited() {
+    return waiters > 0;
   }
 
   /** Waits for the phase; returns whether it came. */
@@ -113,7 +129,12 @@ final class Wishes {
     long look = looksWanted;
     int before = ends;
     notifyAll();
-    await(atMost, () -> closed || ends > before || (looksDone >= look && isOk(state)));
+    waiters++;
+    try {
+      await(atMost, () -> closed || ends > before || (looksDone >= look && isOk(state)));
+    } finally {
+      waiters--;
+    }
     return state;
   }
 

@@ -84,6 +84,6 @@ public record Workloads(String module, Path folder, Times times, InstantSource c
   }
 
   private Workload supervised(String name, Body body, Readiness ready) {
-    return new Supervised(module + "-" + name, body, ready, times, clock).begin();
+    return new Supervised(module + "-" + name, body, ready, times, clock, System::nanoTime).begin();
   }
 }

@@ -8,10 +8,12 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.gossip.discovery.Health;
+import community.cloudy.services.spi.BreaksSubject;
 import community.cloudy.services.spi.Ports;
 import community.cloudy.services.spi.ProcessSpec;
 import community.cloudy.services.spi.Readiness;
 import community.cloudy.services.spi.ServiceException;
+import community.cloudy.services.spi.Subject;
 import community.cloudy.services.spi.Workload;
 import community.cloudy.services.spi.Workload.Phase;
 import java.io.IOException;
@@ -24,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -148,6 +151,31 @@ final class ProcessIT {
           .atMost(Duration.ofMinutes(1))
           .until(() -> file.mayEnd(ProcessHandle.of(pid(own)).orElseThrow()));
       assertThat(file.mayEnd(ProcessHandle.current())).isFalse();
+    }
+  }
+
+  @Test
+  @BreaksSubject(Subject.Kind.MODULE)
+  void aKilledProgramFailsWithoutWaitingForACheck() {
+    Duration hour = Duration.ofHours(1);
+    workloads =
+        new Workloads(
+            "test",
+            folder.resolve("run"),
+            new Times(hour, OFTEN.soon(), hour, hour),
+            InstantSource.system());
+    WorkloadGroup group = new WorkloadGroup();
+    try (Workload web = workloads.process(server(), connects())) {
+      group.add(web);
+      web.start();
+      web.awaitReady(Duration.ofMinutes(1));
+
+      ProcessHandle.of(pid(web)).orElseThrow().destroyForcibly();
+
+      await().until(group::takeExit, Optional::isPresent);
+      group.probe();
+      assertThat(web.state().health().state()).isEqualTo(Health.State.FAILING);
+      assertThat(group.takeExit()).isEmpty();
     }
   }
 
