@@ -10,6 +10,7 @@ import community.cloudy.gossip.discovery.health.CheckPlan;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -55,12 +56,9 @@ final class Announcer {
     Map<String, ServiceSpec> wanted = new TreeMap<>();
     Map<String, Health> healths = new TreeMap<>();
     for (ModuleState state : states) {
-      boolean tells =
-          state.phase() != ModuleState.Phase.DISABLED
-              && state.config().map(config -> config.announce()).orElse(false);
-      if (tells) {
-        for (ServiceSpec spec : state.status().services()) {
-          wanted.put(spec.id(), pushed(spec));
+      for (ServiceSpec spec : offered(state)) {
+        wanted.put(spec.id(), spec);
+        if (isPushed(spec)) {
           healths.put(spec.id(), state.status().health());
         }
       }
@@ -68,9 +66,52 @@ final class Announcer {
     if (areAll) {
       withdraw(wanted.keySet());
     }
-    wanted.forEach((id, spec) -> announce(spec, problems));
-    healths.forEach((id, health) -> push(id, health, wanted));
+    List<ServiceSpec> own = services.own();
+    wanted.values().stream()
+        .filter(spec -> !announced.contains(spec.id()) || !own.contains(spec))
+        .forEach(spec -> announce(spec, problems));
+    healths.forEach(this::push);
     return problems;
+  }
+
+  /**
+   * Announces at once that a module's program has ended: unlike a time-out, that needs no
+   * confirmation.
+   */
+  void exited(ModuleState state, Health why) {
+    if (state.status().health().state() != Health.State.OK) {
+      for (ServiceSpec spec : offered(state)) {
+        for (int i = 0; i < spec.plan().orElseThrow().down(); i++) {
+          push(spec.id(), why);
+        }
+      }
+    }
+  }
+
+  /**
+   * Tells whether a module's announcements need its workloads' checks. One with a check of its own
+   * does not while that passes.
+   */
+  boolean needsChecks(ModuleState state) {
+    return offered(state).stream()
+        .anyMatch(
+            spec ->
+                isPushed(spec)
+                    || services
+                        .report(spec.id())
+                        .filter(it -> it.last().state() == Health.State.OK)
+                        .isEmpty());
+  }
+
+  private static List<ServiceSpec> offered(ModuleState state) {
+    boolean tells =
+        state.phase() != ModuleState.Phase.DISABLED
+            && state.config().map(config -> config.announce()).orElse(false);
+    return tells ? state.status().services().stream().map(Announcer::pushed).toList() : List.of();
+  }
+
+  private static boolean isPushed(ServiceSpec spec) {
+    return spec.plan().filter(plan -> plan.check() instanceof Check.Pushed).isPresent();
   }
 
   /** A service without a plan goes with its module. */
@@ -95,9 +136,7 @@ final class Announcer {
   }
 
   private void announce(ServiceSpec spec, Map<String, String> problems) {
-    if (announced.contains(spec.id()) && services.own().contains(spec)) {
-      return;
-    }
+
     try {
       if (announced.add(spec.id())) {
         file.write(announced);
@@ -108,18 +147,11 @@ final class Announcer {
     }
   }
 
-  private void push(String id, Health health, Map<String, ServiceSpec> wanted) {
-    boolean pushed =
-        Optional.ofNullable(wanted.get(id))
-            .flatMap(ServiceSpec::plan)
-            .map(plan -> plan.check() instanceof Check.Pushed)
-            .orElse(false);
-    if (pushed) {
-      try {
-        services.push(id, health);
-      } catch (DiscoveryException e) {
-        log.debug("Could not tell the health id={} reason={}", id, e.getMessage());
-      }
+  private void push(String id, Health health) {
+    try {
+      services.push(id, health);
+    } catch (DiscoveryException e) {
+      log.debug("Could not tell the health id={} reason={}", id, e.getMessage());
     }
   }
 }

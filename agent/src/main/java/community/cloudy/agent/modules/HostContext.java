@@ -34,6 +34,7 @@ import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.peer.Agreements;
 import community.cloudy.services.spi.peer.Peers;
 import community.cloudy.services.spi.render.ManagedFolder;
+import community.cloudy.services.spi.workload.WorkloadGroup;
 import community.cloudy.services.spi.workload.Workloads;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -63,7 +64,8 @@ import org.slf4j.LoggerFactory;
  * @param folder its own
  * @param mode how it runs
  */
-record HostContext(Shared shared, String id, Path folder, RunMode mode, Workloads workloads)
+record HostContext(
+    Shared shared, String id, Path folder, RunMode mode, Workloads workloads, WorkloadGroup group)
     implements ModuleContext {
   private static final Logger log = LoggerFactory.getLogger(HostContext.class);
 
@@ -234,6 +236,7 @@ record HostContext(Shared shared, String id, Path folder, RunMode mode, Workload
   }
 
   private Workload told(Workload workload) {
+    group.add(workload);
     workload.onChange(this::changed);
     return workload;
   }

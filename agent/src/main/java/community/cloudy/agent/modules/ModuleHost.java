@@ -18,6 +18,7 @@ import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
 import community.cloudy.base.TaskQueue;
 import community.cloudy.base.state.ClosedFiles;
+import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.Archives;
@@ -34,6 +35,7 @@ import community.cloudy.services.spi.peer.Agreements;
 import community.cloudy.services.spi.render.ManagedFolder;
 import community.cloudy.services.spi.restore.OffSite;
 import community.cloudy.services.spi.workload.Times;
+import community.cloudy.services.spi.workload.WorkloadGroup;
 import community.cloudy.services.spi.workload.Workloads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -74,6 +76,7 @@ public final class ModuleHost implements AutoCloseable {
   private final ModulesConfig config;
   private final Path folder;
   private final SortedMap<String, HostedModule<?, ?>> modules = new TreeMap<>();
+  private final Map<String, WorkloadGroup> groups = new ConcurrentHashMap<>();
   private final TaskQueue timer;
   private final Announcer announcer;
   private final ModuleEvents events;
@@ -227,7 +230,7 @@ public final class ModuleHost implements AutoCloseable {
             throw new ServiceException(Code.FAILED, Message.of("not-made", own, e.toString()), e);
           }
           freePorts.run();
-          return new HostContext(shared, id, own, wanted.run(), workloads);
+          return new HostContext(shared, id, own, wanted.run(), workloads, group(id));
         },
         new CommunityNetworks(config.networks(), shared.address()),
         shared.clock());
@@ -405,11 +408,17 @@ public final class ModuleHost implements AutoCloseable {
 
   private synchronized void look() {
     boolean areAll = starting.isEmpty();
+    // Before the states, so that none is older than its module's exit.
+    Map<String, Optional<Health>> exits = new HashMap<>();
+    groups.forEach((id, group) -> exits.put(id, group.takeExit()));
     List<ModuleState> states = states();
     notAnnounced = announcer.update(states, areAll);
     modules.values().forEach(module -> module.notAnnounced(notAnnounced));
     for (ModuleState state : states) {
-      Instant before = toldOf.put(state.descriptor().id(), state.since());
+      String id = state.descriptor().id();
+      exits.getOrDefault(id, Optional.empty()).ifPresent(why -> announcer.exited(state, why));
+      group(id).setAnnounced(announcer.needsChecks(state));
+      Instant before = toldOf.put(id, state.since());
       boolean isNews =
           before == null
               ? state.phase() != ModuleState.Phase.DISABLED
@@ -446,6 +455,21 @@ public final class ModuleHost implements AutoCloseable {
    */
   public ModuleState state(String id) {
     return one(id).state();
+  }
+
+  /** Probes a module's workloads and then its subjects; blocks. Does nothing unless it runs. */
+  public void probe(String id) {
+    one(id)
+        .instance()
+        .ifPresent(
+            running -> {
+              group(id).probe();
+              running.probe();
+            });
+  }
+
+  private WorkloadGroup group(String id) {
+    return groups.computeIfAbsent(id, any -> new WorkloadGroup());
   }
 
   /** Returns what is at work here and can do what {@code type} says besides; the first of them. */
