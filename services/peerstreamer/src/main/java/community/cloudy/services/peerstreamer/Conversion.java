@@ -32,6 +32,10 @@ record Conversion(boolean picture, boolean sound, String why, boolean untimed) {
   static final Conversion OF_DEVICE =
       new Conversion(true, false, Message.of("source-is-camera").toString());
 
+  /** A probe would use up an encoder's connection, and converting any sound costs little. */
+  static final Conversion OF_ENCODER =
+      new Conversion(false, true, Message.of("encoder-sound-unknown").toString());
+
   /** What {@link #of} wants to know, in the words of ffprobe. */
   static final String ENTRIES =
       "stream=codec_type,codec_name,pix_fmt,bit_rate,avg_frame_rate:stream_disposition=attached_pic"

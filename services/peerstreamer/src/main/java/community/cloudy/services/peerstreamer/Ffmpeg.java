@@ -183,6 +183,10 @@ record Ffmpeg(Path program) {
   private static List<String> cut(List<String> command, Conversion how, int kbit, int kept) {
     // The first picture that is none of a cover, and the first sound.
     command.addAll(List.of("-map", "0:V:0", "-map", "0:a:0?"));
+    if (how.equals(Conversion.OF_ENCODER)) {
+      // This filter refuses other codecs, which would be copied although browsers cannot show them.
+      command.addAll(List.of("-bsf:v", "h264_mp4toannexb"));
+    }
     command.addAll(how.codecs(kbit));
     command.addAll(playlist(kept));
     return command;

@@ -166,7 +166,9 @@ final class Sending implements Carried.Work {
         takeNew();
         if (source.takesConnection() && running.state().restarts() > 0) {
           // The encoder has left, or the port is taken. The workload's own waits grow too long.
-          throw new ServiceException(Code.UNAVAILABLE, running.state().health().message());
+          throw new ServiceException(
+              Code.UNAVAILABLE,
+              Message.of("encoder-stream-ended", running.state().health().message()));
         }
         progress.look(life, detail(running, offer, how), context.clock().instant());
         life.rest(LOOK);

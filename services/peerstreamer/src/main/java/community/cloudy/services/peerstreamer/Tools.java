@@ -94,8 +94,7 @@ record Tools(PeerstreamerSettings settings, InetAddress address, Path media) {
     } else if (source.scheme() == Source.Scheme.BROWSER) {
       return permitted(Conversion.ofBrowser(source.text().replaceFirst("browser:", "")));
     } else if (source.takesConnection()) {
-      // A probe would use up the encoder's connection.
-      return Conversion.NONE;
+      return Conversion.OF_ENCODER;
     }
     try {
       Command.Result said = run(new Ffmpeg(settings.ffmpeg()).probe(source), folder, TELLS_WITHIN);

@@ -423,6 +423,36 @@ final class SegmentsIT {
     }
   }
 
+  /** Connects again whenever it is dropped, as encoders do, until the evidence has the words. */
+  private void encodeUntil(Path film, String output, String words) throws IOException {
+    Process[] encoder = {encode(film, output)};
+    try {
+      await()
+          .untilAsserted(
+              () -> {
+                if (!encoder[0].isAlive()) {
+                  encoder[0] = encode(film, output);
+                }
+                assertThat(attic.get("garden").path("evidence").asText()).contains(words);
+              });
+    } finally {
+      encoder[0].destroyForcibly();
+    }
+  }
+
+  @Test
+  void anEncodersSoundIsConvertedAndAPictureThatBrowsersLackIsRefused() throws Exception {
+    Path film = film();
+    String place = ":" + (PORTS + 97) + "/live/long-enough";
+    attic.post("/publish", "{'channel': 'garden', 'source': 'rtmp://0.0.0.0%s'}".formatted(place));
+
+    encodeUntil(film, "-c:v flv -f flv rtmp://127.0.0.1" + place, "H.264");
+    assertThat(new Hls(attic.channel("garden")).entries()).isEmpty();
+
+    encodeUntil(film, "-c:a pcm_alaw -ar 8000 -f flv rtmp://127.0.0.1" + place, "kbit/s");
+    assertThat(streams()).contains("codec_name=h264", "codec_name=aac");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "rtmp://127.0.0.1:%d/live/a, -f flv -listen 1 rtmp://127.0.0.1:%d/live/a",
