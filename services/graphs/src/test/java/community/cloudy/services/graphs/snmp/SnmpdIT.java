@@ -80,6 +80,7 @@ final class SnmpdIT {
         """
         agentAddress udp:127.0.0.1:%d
         rocommunity s3cr3t-community 127.0.0.0/8
+        rocommunity "0x1f a#b@c:$ç" 127.0.0.0/8
         createUser cloudy SHA-256 authpass1234 AES privpass1234
         rouser cloudy priv
         agentXSocket tcp:127.0.0.1:%d
@@ -108,12 +109,14 @@ final class SnmpdIT {
   @Test
   void answersByBothVersionsAndSaysWhyNot() throws IOException {
     snmpd();
+    secret("odd", "0x1f a#b@c:$ç");
     String v3 =
         "{'name':'%s','version':'3','user':'%s','auth_password_file':'@%s',"
             + "'priv_password_file':'@%s'}";
     bed =
         new Bed(
             credential("{'name':'v2c','community_file':'@community'}"),
+            credential("{'name':'odd','community_file':'@odd'}"),
             credential("{'name':'other'}"),
             credential(v3.formatted("v3", "cloudy", "right", "private")),
             credential(v3.formatted("user", "nobody", "right", "private")),
@@ -122,11 +125,13 @@ final class SnmpdIT {
             credential(
                 "{'name':'level','version':'3','user':'cloudy','auth_password_file':'@right'}"),
             credential("{'name':'missing','community_file':'@nothing'}"));
-    for (String name : List.of("v2c", "other", "v3", "user", "digest", "key", "level", "missing")) {
+    for (String name :
+        List.of("v2c", "odd", "other", "v3", "user", "digest", "key", "level", "missing")) {
       bed.with(name, "127.0.0.1", name);
     }
     bed.start();
     assertAnswers("v2c");
+    assertAnswers("odd");
     assertAnswers("v3");
     assertRefused("user", "does not know the user");
     assertRefused("digest", "password for signing is wrong");
