@@ -3,6 +3,7 @@ package community.cloudy.services.graphs.store;
 import community.cloudy.services.graphs.model.Sample;
 import community.cloudy.services.graphs.store.FileName.Kind;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -46,7 +47,9 @@ record Readings(FileName name, Instant at, List<String> values) {
   }
 
   private static Readings of(FileName name, Instant at, double... values) {
-    return new Readings(name, at, Arrays.stream(values).mapToObj(Readings::text).toList());
+    // RRD files count unknown time in whole seconds, so a fraction would count as a rate of zero.
+    Instant second = at.truncatedTo(ChronoUnit.SECONDS);
+    return new Readings(name, second, Arrays.stream(values).mapToObj(Readings::text).toList());
   }
 
   private static String text(double value) {

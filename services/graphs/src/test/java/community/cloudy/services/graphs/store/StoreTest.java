@@ -369,4 +369,21 @@ final class StoreTest {
       assertThat(store.list()).containsOnly(FileName.ping("7"), FileName.traffic("7", 1));
     }
   }
+
+  @ParameterizedTest
+  @ValueSource(ints = {120, 1220, 4900})
+  void anUnknownSampleLowersNoAverage(int millis) throws IOException {
+    StoreSettings.Fine fine = new StoreSettings.Fine(Duration.ofSeconds(10), Duration.ofHours(1));
+    try (Store store = new Store(folder, new StoreSettings(Optional.of(fine), false))) {
+      // The device restarts, and misses the poll at 30 s.
+      for (int second : new int[] {0, 10, 20, 40, 50, 60}) {
+        Instant at = Instant.ofEpochSecond(BEGIN + second).plusMillis(millis);
+        double rate = second == 40 ? Double.NaN : 100;
+        store.write(List.of(new Sample.Traffic("7", 1, at, rate, rate)));
+      }
+      FileName name = new FileName("7", FileName.Kind.TRAF, 1);
+      assertThat(store.finest(name, BEGIN + 10, BEGIN + 59, 1).orElseThrow().values(0))
+          .containsOnly(100, Double.NaN);
+    }
+  }
 }
