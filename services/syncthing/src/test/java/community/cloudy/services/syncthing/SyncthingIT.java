@@ -27,6 +27,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -585,6 +586,34 @@ final class SyncthingIT {
       assertThat(Places.files(kept)).allMatch(name -> name.endsWith(".syncthing-enc"));
       assertThatThrownBy(() -> keeper.post("/folders", "{'folder': 'diary', 'type': 'sendonly'}"))
           .hasMessageContaining("encrypted");
+    }
+  }
+
+  @Test
+  void aFolderGoesOneWayUntilItsDeviceIsRemoved() throws Exception {
+    try (Node desk = Node.start("desk", temp.resolve("desk"), CATALOGUE, "");
+        Node mirror = Node.start("mirror", temp.resolve("mirror"), CATALOGUE, "")) {
+      desk.post("/folders", "{'folder': 'disk', 'type': 'sendonly'}");
+      Path original = Files.writeString(desk.folder.resolve("data/disk/a"), "original");
+      desk.folder("POST", "/scan", "disk", "{}");
+      shareDisk(desk, mirror, "{'folder': 'disk', 'type': 'receiveonly'}");
+      Path replica = mirror.folder.resolve("data/disk/a");
+      await60(() -> Files.exists(replica));
+
+      Files.writeString(replica, "changed");
+      mirror.folder("POST", "/scan", "disk", "{}");
+
+      SyncthingApi api = mirror.syncthing().api();
+      await60(() -> api.get("/rest/db/localchanged?folder=disk").path("files").size() == 1);
+      assertThat(desk.get("/folders").at("/folders/0/type").asText()).isEqualTo("sendonly");
+
+      desk.call("DELETE", "/devices", "/devices/{device}", Map.of("device", mirror.device()), "{}");
+
+      await60(() -> !mirror.get("/devices").at("/devices/0/connected").asBoolean());
+      assertThat(desk.get("/devices").path("devices")).isEmpty();
+      assertThat(desk.get("/folders").toString()).doesNotContain(mirror.device());
+      assertThat(original).hasContent("original");
+      assertThat(replica).hasContent("changed");
     }
   }
 }
