@@ -89,7 +89,8 @@ record Ffmpeg(Path program) {
               FILMS + ",hls,mpjpeg",
               "-i",
               source.text());
-      case RTMP -> rtmp(source);
+      case RTMP ->
+          List.of("-protocol_whitelist", protocols(source), "-f", "flv", "-i", source.text());
       case SRT ->
           List.of("-protocol_whitelist", protocols(source), "-f", "mpegts", "-i", source.url());
       case UDP ->
@@ -102,16 +103,6 @@ record Ffmpeg(Path program) {
               source.text() + "?overrun_nonfatal=1");
       case BROWSER -> throw new IllegalArgumentException("a browser's pieces come by a port");
     };
-  }
-
-  private static List<String> rtmp(Source source) {
-    List<String> input = new ArrayList<>(List.of("-protocol_whitelist", protocols(source)));
-    if (source.takesConnection()) {
-      // It takes one connection, so a silent one must end, after these microseconds.
-      input.addAll(List.of("-listen", "1", "-rw_timeout", "10000000"));
-    }
-    input.addAll(List.of("-f", "flv", "-i", source.url()));
-    return input;
   }
 
   /** The script is a file, so what it names must be no playlist: that could name files, too. */
@@ -177,6 +168,17 @@ record Ffmpeg(Path program) {
       // It names no rate, and ffmpeg would take its milliseconds for one.
       command.addAll(List.of("-r", "25"));
     }
+    return cut(command, how, kbit, kept);
+  }
+
+  /** Returns the same for an RTMP encoder that the proxy admits. */
+  List<String> segments(RtmpProxy proxy, Conversion how, int kbit, int kept) {
+    // A warning would name the stream key, and only errors are logged.
+    List<String> command = begin(false);
+    command.addAll(List.of("-protocol_whitelist", "rtmp,tcp", "-f", "flv"));
+    // It takes one connection, so a silent one must end, after these microseconds.
+    command.addAll(List.of("-listen", "1", "-rw_timeout", "10000000"));
+    command.addAll(List.of("-i", "rtmp://127.0.0.1:" + proxy.ffmpegPort() + "/live"));
     return cut(command, how, kbit, kept);
   }
 

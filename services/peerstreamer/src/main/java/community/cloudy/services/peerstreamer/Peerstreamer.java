@@ -221,7 +221,10 @@ final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
     Tools now = tools();
     Source wanted = made(Message.of("part-the-source"), () -> Source.typed(source));
     cinema.demandFinished(wanted);
-    boolean streamer = now.hasStreamer() && wanted.scheme() != Source.Scheme.BROWSER;
+    boolean streamer =
+        now.hasStreamer()
+            && wanted.scheme() != Source.Scheme.BROWSER
+            && wanted.streamKey().isEmpty();
     now.demand(streamer);
     Optional<Origin> origin =
         streamer ? Optional.empty() : Optional.of(new Origin(context.node(), id));

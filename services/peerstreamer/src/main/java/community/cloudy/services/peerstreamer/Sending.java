@@ -41,6 +41,7 @@ final class Sending implements Carried.Work {
   private final Shelf shelf;
   private final Optional<Camera> camera;
   private volatile Optional<Workload> ffmpeg = Optional.empty();
+  private volatile boolean lastKeyWasWrong;
   private Optional<Thread> probing = Optional.empty();
 
   /** What the run before has left, for players that wait: the playlist, and its segments. */
@@ -119,7 +120,7 @@ final class Sending implements Carried.Work {
     Rights rights = new Rights(current.settings().runUser());
     SafeFile.createFolder(folder);
     rights.owned(folder);
-    if (source.isSecret()) {
+    if (source.isSecret() && source.streamKey().isEmpty()) {
       Path script = folder.resolve(Ffmpeg.SCRIPT);
       byte[] text = Ffmpeg.script(source).getBytes(StandardCharsets.UTF_8);
       SafeFile.write(script, text, "rw-------");
@@ -150,10 +151,30 @@ final class Sending implements Carried.Work {
       throws IOException {
     int kept = (int) current.settings().keep().toSeconds() / SEGMENT_SECONDS;
     Ffmpeg program = new Ffmpeg(current.settings().ffmpeg());
-    List<String> command =
-        camera.isPresent()
-            ? program.segments(camera.get().open(), how, channel.kbit(), kept)
-            : program.segments(readable, how, channel.kbit(), kept);
+    int kbit = channel.kbit();
+    if (camera.isPresent()) {
+      run(program.segments(camera.get().open(), how, kbit, kept), life, current, readable, how);
+    } else if (source.streamKey().isPresent()) {
+      try (RtmpProxy proxy = listen(source.streamKey().get())) {
+        run(program.segments(proxy, how, kbit, kept), life, current, readable, how);
+      }
+    } else {
+      run(program.segments(readable, how, kbit, kept), life, current, readable, how);
+    }
+  }
+
+  private RtmpProxy listen(String key) {
+    try {
+      return new RtmpProxy(source.port(), key, isRight -> lastKeyWasWrong = !isRight);
+    } catch (IOException e) {
+      throw new ServiceException(
+          Code.UNAVAILABLE, Message.of("encoder-port-not-opened", source.port(), e), e);
+    }
+  }
+
+  private void run(
+      List<String> command, Carried life, Tools current, Source readable, Conversion how)
+      throws IOException {
     Workload running = workload(command, current);
     ffmpeg = Optional.of(running);
     Door own = door.get();
@@ -168,9 +189,10 @@ final class Sending implements Carried.Work {
           // The encoder has left, or the port is taken. The workload's own waits grow too long.
           throw new ServiceException(
               Code.UNAVAILABLE,
-              Message.of("encoder-stream-ended", running.state().health().message()));
+              unlessWrongKey(
+                  Message.of("encoder-stream-ended", running.state().health().message())));
         }
-        progress.look(life, detail(running, offer, how), context.clock().instant());
+        progress.look(life, unlessWrongKey(detail(running, offer, how)), context.clock().instant());
         life.rest(LOOK);
       }
     } finally {
@@ -179,6 +201,10 @@ final class Sending implements Carried.Work {
       running.stop();
       running.close();
     }
+  }
+
+  private Message unlessWrongKey(Message evidence) {
+    return lastKeyWasWrong ? Message.of("encoder-key-wrong") : evidence;
   }
 
   private static Message detail(Workload running, Door.Offer offer, Conversion how) {

@@ -8,6 +8,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,6 +25,8 @@ record Source(String text) {
   private static final String ANY = "0.0.0.0";
   private static final Pattern LOGIN = Pattern.compile("((?:rtsp|https?)://)([^:/]+):(.*)(@[^@]+)");
   private static final Pattern PASSWORD = Pattern.compile("(?i)(pass(word|wd)?|pwd?)(=|%3D)");
+  private static final Pattern RTMP_LISTENER =
+      Pattern.compile("rtmp://0\\.0\\.0\\.0:[0-9]+/[\\w-]+/([\\w-]{10,60})");
   private static final Pattern TYPE =
       Pattern.compile("browser:video/(webm|mp4)(;codecs=[A-Za-z0-9.,]{1,64})?");
 
@@ -105,6 +108,18 @@ record Source(String text) {
     return (scheme() == Scheme.RTMP || scheme() == Scheme.SRT) && ANY.equals(uri(text).getHost());
   }
 
+  /** Returns what an RTMP encoder must name to connect to the node; empty for other sources. */
+  Optional<String> streamKey() {
+    return Optional.of(RTMP_LISTENER.matcher(text))
+        .filter(Matcher::matches)
+        .map(url -> url.group(1));
+  }
+
+  /** Returns the URL's port; -1 if it has none. */
+  int port() {
+    return uri(text).getPort();
+  }
+
   /** Returns the URL as ffmpeg is to open it. */
   String url() {
     if (scheme() != Scheme.SRT || !takesConnection()) {
@@ -141,8 +156,7 @@ record Source(String text) {
       throw new InvalidValueException(Message.of("source-udp-form"));
     }
     boolean isRtmpPort = scheme == Scheme.RTMP && ANY.equals(uri.getHost());
-    // ffmpeg checks no login of an RTMP encoder, so none may seem to protect the port.
-    if ((isRtmpPort && (!isBare || PASSWORD.matcher(text).find()))
+    if ((isRtmpPort && !RTMP_LISTENER.matcher(text).matches())
         || ((isRtmpPort || scheme == Scheme.SRT) && uri.getPort() < 1)) {
       throw new InvalidValueException(Message.of("source-encoder-form"));
     }
@@ -167,7 +181,7 @@ record Source(String text) {
 
   /** Cheap cameras take it there, as in {@code /user=admin&password=x&channel=1}. */
   private boolean hasLoginInPath() {
-    return PASSWORD.matcher(uri(text).getRawPath()).find();
+    return PASSWORD.matcher(uri(text).getRawPath()).find() || streamKey().isPresent();
   }
 
   /** Returns it without login and query, for people. */

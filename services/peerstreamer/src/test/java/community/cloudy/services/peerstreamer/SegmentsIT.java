@@ -401,7 +401,7 @@ final class SegmentsIT {
 
   @ParameterizedTest
   @CsvSource({
-    "rtmp://0.0.0.0:%d/live, -f flv rtmp://127.0.0.1:%d/live/any",
+    "rtmp://0.0.0.0:%d/live/long-enough, -f flv rtmp://127.0.0.1:%d/live/long-enough",
     "srt://0.0.0.0:%d?passphrase=long-enough, -f mpegts srt://127.0.0.1:%d?passphrase=long-enough",
   })
   void anEncoderConnectsLateAndAgain(String source, String output) throws Exception {
@@ -438,6 +438,18 @@ final class SegmentsIT {
     } finally {
       encoder[0].destroyForcibly();
     }
+  }
+
+  @Test
+  void aWrongStreamKeyPublishesNothing() throws Exception {
+    Path film = film();
+    String place = ":" + (PORTS + 97) + "/live/long-enough";
+    attic.post("/publish", "{'channel': 'garden', 'source': 'rtmp://0.0.0.0%s'}".formatted(place));
+
+    encodeUntil(film, "-f flv rtmp://127.0.0.1" + place + "-not", "wrong stream key");
+    assertThat(new Hls(attic.channel("garden")).entries()).isEmpty();
+
+    encodeUntil(film, "-f flv rtmp://127.0.0.1" + place, "kbit/s; sent to");
   }
 
   @Test
