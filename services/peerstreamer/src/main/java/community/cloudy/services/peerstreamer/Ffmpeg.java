@@ -46,6 +46,7 @@ record Ffmpeg(Path program) {
     command.addAll(pace(source, how));
     command.addAll(input(source));
     for (int port : new int[] {ports.input(), ports.meter()}) {
+      command.addAll(skip(source));
       command.addAll(List.of("-map", "0:v?", "-map", "0:a?"));
       command.addAll(how.codecs(kbit));
       command.addAll(List.of("-f", "mpegts", "udp://127.0.0.1:" + port + PACKET));
@@ -62,6 +63,11 @@ record Ffmpeg(Path program) {
           how.untimed() ? List.of("-use_wallclock_as_timestamps", "1") : List.of("-re");
       case DEVICE, RTSP, RTMP, SRT, UDP, BROWSER -> List.of();
     };
+  }
+
+  /** With B-frames, RTSP's first picture has no timestamp, and writing it would end ffmpeg. */
+  private static List<String> skip(Source source) {
+    return source.scheme() == Source.Scheme.RTSP ? List.of("-ss", "0.1") : List.of();
   }
 
   /** Returns what opens a source, for ffprobe too. */
@@ -156,6 +162,7 @@ record Ffmpeg(Path program) {
     List<String> command = begin(source.isSecret());
     command.addAll(pace(source, how));
     command.addAll(input(source));
+    command.addAll(skip(source));
     return cut(command, how, kbit, kept);
   }
 

@@ -394,7 +394,7 @@ final class SegmentsIT {
     }
   }
 
-  private static Process encode(Path film, String output) throws IOException {
+  static Process encode(Path film, String output) throws IOException {
     String command = FFMPEG + " -v quiet -re -stream_loop -1 -i %s -c copy %s";
     return new ProcessBuilder(command.formatted(film, output).split(" ", -1)).start();
   }
@@ -514,6 +514,15 @@ final class SegmentsIT {
       assertThat(streams()).contains("codec_name=h264");
     } finally {
       server.stop(0);
+    }
+  }
+
+  @Test
+  void anRtspCameraWithBFramesIsReadWithItsLogin() throws Exception {
+    try (RtspCamera camera = new RtspCamera(film())) {
+      attic.post("/publish", "{'channel': 'garden', 'source': '%s'}".formatted(camera.url()));
+      attic.awaitState("garden", "flowing");
+      assertThat(streams()).contains("codec_name=h264");
     }
   }
 }
