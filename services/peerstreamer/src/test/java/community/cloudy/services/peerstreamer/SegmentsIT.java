@@ -525,4 +525,18 @@ final class SegmentsIT {
       assertThat(streams()).contains("codec_name=h264");
     }
   }
+
+  @Test
+  void sparseKeyFramesMakeLongSegmentsAndNoSilence() throws Exception {
+    String codecs = "-t 20 -c:v libx264 -preset ultrafast -pix_fmt yuv420p -g 250 -an";
+    publish("garden", film("sparse.mp4", picture("160x90") + codecs));
+    attic.awaitState("garden", "flowing");
+    Hls hls = new Hls(attic.channel("garden"));
+
+    await()
+        .failFast(() -> !attic.get("garden").path("state").asText().equals("flowing"))
+        .until(() -> hls.entries().size() > 1);
+
+    assertThat(hls.entries()).allMatch(entry -> entry.millis() == 10_000);
+  }
 }
