@@ -131,11 +131,16 @@ final class SambaIT {
   }
 
   private static Verdict ask(LdapUrl url, String base, String bind, String login, String password) {
+    return ask(url, base, bind, "(objectCategory=person)", login, password);
+  }
+
+  private static Verdict ask(
+      LdapUrl url, String base, String bind, String filter, String login, String password) {
     LdapConfig config =
         new LdapConfig(
             List.of(url),
             base,
-            new UserMatch.ByFilter("(&(objectCategory=person)(sAMAccountName={user}))"),
+            new UserMatch.ByFilter("(&" + filter + "(sAMAccountName={user}))"),
             Optional.of(new Account(bind, Secret.of(PASSWORD))),
             People.trusting(ca, !url.tls()),
             Optional.empty(),
@@ -181,5 +186,14 @@ final class SambaIT {
                 assertThat(ask(LDAPS, People.BASE, BIND_DN, login, PASSWORD))
                     .isInstanceOfSatisfying(
                         Verdict.Refused.class, it -> assertThat(it.refusal()).contains(why)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"memberOf=cn=inner,", "memberOf:1.2.840.113556.1.4.1941:=cn=ops,"})
+  void aFilterAdmitsOnlyDirectOrNestedMembers(String group) {
+    String filter = "(" + group + USERS + ")";
+    assertRole(ask(LDAPS, People.BASE, BIND_DN, filter, "marta", PASSWORD), Role.ADMIN);
+    assertThat(ask(LDAPS, People.BASE, BIND_DN, filter, "pere", PASSWORD))
+        .isInstanceOf(Verdict.Refused.class);
   }
 }
