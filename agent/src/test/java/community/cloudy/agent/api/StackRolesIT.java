@@ -177,5 +177,9 @@ final class StackRolesIT {
                 assertThat(refusal.toString()).contains("403", "engine-socket amounts to root"));
     done(Role.OPERATOR, "POST", "/v1/stacks/panel/restart", "{}");
     done(Role.ADMIN, "PUT", "/v1/stacks/panel", change);
+
+    // A request without content keeps the files.
+    done(Role.ADMIN, "PUT", "/v1/stacks/panel", "");
+    assertThat(rig.unix().get("/v1/stacks/panel/files").body()).contains("sleep 998", SECRET);
   }
 }
