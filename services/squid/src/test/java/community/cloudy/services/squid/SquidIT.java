@@ -169,7 +169,7 @@ final class SquidIT {
           "http://[::1]:80/",
           "http://[::ffff:127.0.0.1]:80/",
           "http://0.0.0.0:80/",
-          "http://169.254.169.254/latest/meta-data/",
+          "http://169.254.77.7/",
           "http://172.17.0.1:8080/",
           "http://127.0.0.1:" + port + "/squid-internal-mgr/shutdown",
           origin.url("/").replace(":" + origin.port(), ":" + port)

@@ -257,12 +257,12 @@ final class ProbeIT {
   @ParameterizedTest
   @CsvSource({
     "0.0.0.0, 'not checked: 0.0.0.0 is a wildcard address'",
-    "169.254.169.254, 'not checked: 169.254.169.254 is a link-local address'",
+    "169.254.77.7, 'not checked: 169.254.77.7 is a link-local address'",
     "224.0.0.251, 'not checked: 224.0.0.251 is a multicast address'",
     "fe80::1, 'not checked: fe80:0:0:0:0:0:0:1 is a link-local address'",
     "ff02::fb, 'not checked: ff02:0:0:0:0:0:0:fb is a multicast address'",
     "::, 'not checked: 0:0:0:0:0:0:0:0 is a wildcard address'",
-    "::ffff:169.254.169.254, 'not checked: 169.254.169.254 is a link-local address'"
+    "::ffff:169.254.77.7, 'not checked: 169.254.77.7 is a link-local address'"
   })
   void refusesAddressesThatAreNobodys(String host, String evidence) {
     assertThat(probed(WEB, new Target(host, 80))).isEqualTo(new Health(State.UNKNOWN, evidence));
