@@ -81,6 +81,28 @@ final class Accounts {
         : search(lease, name, password, steps);
   }
 
+  /** Does as much of a login as needs no person, and throws if no login could succeed. */
+  void probe(Lease lease, Steps steps) throws LDAPException {
+    steps.begin(Kind.SEARCH);
+    if (config.users() instanceof UserMatch.ByFilter match) {
+      var unused =
+          lease.below(
+              config.base(),
+              match.filter(LoginName.parse("cloudy-health").orElseThrow()),
+              2,
+              "1.1");
+      return;
+    }
+    try {
+      var unused = lease.entry(DN.NULL_DN, "1.1");
+    } catch (LDAPException e) {
+      // People bind as themselves here, so the server may refuse everybody else.
+      if (Diagnosis.isUnreachable(e)) {
+        throw e;
+      }
+    }
+  }
+
   private Verdict search(Lease lease, LoginName name, Optional<Secret> password, Steps steps)
       throws LDAPException {
     steps.begin(Kind.SEARCH);

@@ -2,6 +2,7 @@ package community.cloudy.auth;
 
 import com.unboundid.ldap.sdk.LDAPConnection;
 import com.unboundid.ldap.sdk.LDAPException;
+import com.unboundid.ldap.sdk.ResultCode;
 import community.cloudy.auth.LdapStep.Kind;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +33,7 @@ public final class Directory implements AutoCloseable {
   private final Set<String> grants;
   private final InstantSource clock;
   private final List<LdapServer> servers;
+  private volatile Consumer<Result> listener = any -> {};
 
   private Directory(LdapConfig config, Roles roles, InstantSource clock) {
     this.clock = clock;
@@ -91,6 +94,40 @@ public final class Directory implements AutoCloseable {
         since,
         failure.map(it -> it.reason().toString()).orElse(""),
         server.certificateEnds());
+  }
+
+  /**
+   * What a login or a probe found of a server.
+   *
+   * @param failure why nobody can log in there; empty if it works
+   * @param wrongPassword whether it refused the searching account's password
+   */
+  public record Result(String server, Optional<Message> failure, boolean wrongPassword) {}
+
+  /** Tells one listener of each result, on the thread of the login or probe. */
+  public void onResult(Consumer<Result> listener) {
+    this.listener = listener;
+  }
+
+  /** Connects to one of the {@link #servers}, binds and searches, as a login does. */
+  public void probe(String url) {
+    LdapServer server =
+        servers.stream().filter(it -> it.url().toString().equals(url)).findFirst().orElseThrow();
+    Steps steps = new Steps(url, clock);
+    try (LDAPConnection connection = server.connect(steps)) {
+      accounts.probe(server.lease(connection), steps);
+      listener.accept(new Result(url, Optional.empty(), false));
+    } catch (LDAPException e) {
+      tellFailure(server, steps, e);
+    }
+  }
+
+  private void tellFailure(LdapServer server, Steps steps, LDAPException e) {
+    listener.accept(
+        new Result(
+            server.url().toString(),
+            Optional.of(Diagnosis.of(steps.kind(), e).reason()),
+            e.getResultCode().equals(ResultCode.INVALID_CREDENTIALS)));
   }
 
   /** Judges a login and a password. */
@@ -165,11 +202,13 @@ public final class Directory implements AutoCloseable {
       Verdict verdict =
           server.call(steps, lease -> accounts.judge(lease, name, Optional.of(password), steps));
       server.breaker().succeeded();
+      listener.accept(new Result(server.url().toString(), Optional.empty(), false));
       return Optional.of(verdict);
     } catch (LDAPException e) {
       Diagnosis why = Diagnosis.of(steps.kind(), e);
       if (Diagnosis.isUnreachable(e)) {
         server.breaker().failed(why);
+        tellFailure(server, steps, e);
         return Optional.empty();
       }
       server.breaker().succeeded();
