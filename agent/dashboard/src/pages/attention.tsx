@@ -56,7 +56,10 @@ export function Attention({
   const [all, showAll] = useState(false);
 
   const found = live.value?.checks ?? live.value?.issues ?? [];
-  const checks = found.filter((check) => check.state !== 'ok' && check.code !== 'module-idle');
+  // What is only unknown asks nothing of the owner; if it stays so, it becomes a warning.
+  const checks = found.filter(
+    (check) => check.state !== 'ok' && !['module-idle', 'probe-unknown'].includes(check.code),
+  );
   const advice = checks.filter((check) => ADVICE.includes(check.code));
   // An issue is left out only while another line stands for it.
   const hasOtherLine = ({ code }: Check) =>

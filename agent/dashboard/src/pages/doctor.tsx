@@ -21,11 +21,12 @@ export function DoctorPage() {
   const mayLook = useMay('operator');
   const mayBundle = useMay('admin');
   const live = useLive<{ checks: Check[] }>(mayLook ? '/v1/doctor' : undefined);
+  const probe = () => call('POST', '/v1/doctor/probe', {}).then(live.reload);
   return (
     <Page
       title={t.title}
       lead={t.lead}
-      actions={mayLook && <Button onClick={live.reload}>{t.again}</Button>}
+      actions={mayLook && <Button onClick={probe}>{t.again}</Button>}
     >
       {mayLook ? (
         <Await live={live}>{({ checks }) => <Checks checks={checks} again={live.reload} />}</Await>

@@ -247,7 +247,9 @@ final class Agent implements AutoCloseable {
     node.running().announcements().apply(config.announcements());
     node.running().noteAdminFailure(adminFailure);
     node.running().onReload(next -> node.running().noteAdminFailure(setAdmin(people, next)));
-    ApiServer api = parts.add(ApiServer.start(node, new Issues(node, monitor::issues)));
+    Issues issues = new Issues(node, monitor::issues);
+    parts.add(issues.probes().start());
+    ApiServer api = parts.add(ApiServer.start(node, issues));
     parts.add(node.peers().start());
     containers.ifPresent(host -> parts.add(new Hosting(node, host).start()));
     api.port()

@@ -5,7 +5,12 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.base.Phrases;
 import community.cloudy.containers.Dockerd;
+import community.cloudy.services.spi.BreaksSubject;
+import community.cloudy.services.spi.StopsProbe;
+import community.cloudy.services.spi.Subject.Kind;
 import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +21,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -62,17 +68,8 @@ final class OutagesIT {
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .start();
     started.push(webhook::destroy);
-    String bound = "exec \"$@\" --set gossip.bind=" + ADDRESS + ":7946";
-    node =
-        RunningAgent.start(
-            List.of("nsenter", network, "env", RunningAgent.paced(60), "sh", "-c", bound, "sh"),
-            "engine: '%s'".formatted(engine.host()),
-            "attic",
-            7946,
-            folder,
-            "",
-            "");
-    started.push(node);
+    startAgent("");
+    started.push(() -> node.close());
     setAlerts("");
     cloudy("stack grant _all bind:" + folder + "/disk");
     bash.said("mkdir disk/wiki disk/shop");
@@ -80,6 +77,27 @@ final class OutagesIT {
     String check = "{test: [CMD, test, '!', -e, /data/broken], interval: 3s, retries: 1}";
     create("wiki", data.formatted("wiki") + ", healthcheck: " + check);
     create("shop", data.formatted("shop"));
+  }
+
+  private void startAgent(String javaOptions) throws Exception {
+    String bound = "exec \"$@\" --set gossip.bind=" + ADDRESS + ":7946";
+    node =
+        RunningAgent.start(
+            List.of(
+                "nsenter",
+                "--net=" + engine.namespace().file(),
+                "env",
+                RunningAgent.paced(60) + javaOptions,
+                "sh",
+                "-c",
+                bound,
+                "sh"),
+            "engine: '%s'".formatted(engine.host()),
+            "attic",
+            7946,
+            folder,
+            "",
+            "");
   }
 
   @AfterAll
@@ -179,12 +197,15 @@ final class OutagesIT {
   }
 
   @Test
+  @BreaksSubject(Kind.STACK)
+  @StopsProbe(Kind.STACK)
   void withoutDockerAFailedAppHasNotRecovered() throws Exception {
     breakWiki();
     engine.killEngine();
     try {
       awaitAlerts("stack: the container engine does not answer");
       assertOnlyFailure("stack");
+      assertThat(subjects()).containsPattern("stack shop +unknown");
     } finally {
       bash.said("rm device/wiki/broken");
       engine.startEngine();
@@ -254,6 +275,109 @@ final class OutagesIT {
     assertThat(checks("warning")).doesNotContain("app mail");
     for (String stack : List.of("letters", "clock")) {
       eventually(() -> cloudy("stack down " + stack));
+    }
+    awaitCalm();
+  }
+
+  private String subjects() {
+    return node.run("doctor", "--probe", "--subjects").output();
+  }
+
+  @Test
+  @BreaksSubject(Kind.SITE)
+  void theSiteOfAPlainStackFailsWhenVisitorsGetAnError() throws Exception {
+    bash.said(
+        """
+     mkdir -p disk/blog/cgi-bin; cd disk/blog; echo 200 >status
+     printf '#!/bin/sh\\necho "HTTP/1.0 $(cat /data/status) So"; echo' >cgi-bin/page; chmod +x cgi-bin/page
+     """);
+    Path file =
+        Files.writeString(
+            Files.createDirectory(folder.resolve("blog")).resolve("compose.yaml"),
+            """
+     services:
+       web:
+         image: %s
+         init: true
+         command: [httpd, -f, -h, /data]
+         ports: ['127.0.0.1:8081:80']
+         volumes: ['%s/disk/blog:/data']
+         labels: {cloudy.service.type: blog, cloudy.service.path: /cgi-bin/page}
+     """
+                .formatted(Dockerd.BUSYBOX, folder));
+    cloudy("stack create blog -f " + file);
+    try {
+      eventually(() -> assertThat(subjects()).containsPattern("site blog/web +ok"));
+      bash.said("echo 500 >disk/blog/status");
+      assertThat(subjects()).containsPattern("site blog/web +failing");
+      awaitAlerts("stack blog: Visitors of");
+      bash.said("echo 200 >disk/blog/status");
+      awaitAlerts("stack blog works again");
+    } finally {
+      eventually(() -> cloudy("stack rm --no-backup blog"));
+    }
+    awaitCalm();
+  }
+
+  /** Returns the state, code and cause of all that is not ok, but for backups, which go on. */
+  private List<String> troubles() {
+    return json(node.run("doctor", "-o", "json").output())
+        .path("checks")
+        .valueStream()
+        .map(
+            it ->
+                Stream.of("/state", "/name", "/code", "/seen/cause")
+                    .map(at -> it.at(at).asText())
+                    .collect(Collectors.joining(" ")))
+        .filter(it -> !it.matches("ok .*|\\w+ backup.*"))
+        .sorted()
+        .toList();
+  }
+
+  /** Returns the Java option with which every phrase is long nonsense around its values. */
+  private String nonsense() throws IOException {
+    ObjectNode phrases = Json.object();
+    Phrases.all()
+        .forEach(
+            (code, text) ->
+                phrases.put(
+                    code,
+                    "zorp ".repeat(30)
+                        + "{}~".repeat(text.split("\\{}", -1).length - 1)
+                        + code.hashCode()));
+    Files.write(
+        Files.createDirectories(folder.resolve("nonsense/META-INF/cloudy")).resolve("phrases.json"),
+        Json.write(phrases));
+    return " -Xbootclasspath/a:" + folder + "/nonsense";
+  }
+
+  @Test
+  void noStateAndNoDependencyFollowsFromTheEnglish() throws Exception {
+    cloudy("module enable watch");
+    node.close();
+    bash.said("umount -l disk; echo '{' >state/services/agreements.json");
+    try {
+      startAgent("");
+      List<String> inEnglish =
+          await()
+              .atMost(Duration.ofMinutes(2))
+              .until(
+                  this::troubles,
+                  it ->
+                      it.containsAll(
+                          List.of(
+                              "unknown stack wiki check-blocked disk " + folder + "/disk",
+                              "unknown stack shop check-blocked disk " + folder + "/disk",
+                              "unknown module watch check-blocked state services/agreements.json")));
+      node.close();
+      startAgent(nonsense());
+      assertThat(node.run("doctor", "-o", "json").output()).contains("zorp");
+      eventually(() -> assertThat(troubles()).isEqualTo(inEnglish));
+    } finally {
+      node.close();
+      bash.said("mount --bind device disk; rm state/services/agreements.json");
+      startAgent("");
+      cloudy("module disable watch");
     }
     awaitCalm();
   }

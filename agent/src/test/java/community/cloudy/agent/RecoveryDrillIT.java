@@ -8,7 +8,9 @@ import community.cloudy.agent.cli.Shell;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Dockerd;
 import community.cloudy.gossip.serf.host.Exec;
+import community.cloudy.services.spi.BreaksSubject;
 import community.cloudy.services.spi.Ports;
+import community.cloudy.services.spi.Subject.Kind;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -198,7 +200,9 @@ final class RecoveryDrillIT {
   }
 
   /** Damages the photos of all apps on the box; the copies must repair each. */
+  @BreaksSubject(Kind.BACKUP)
   private void healsFromACopy(RunningAgent attic) throws Exception {
+    assertThat(attic.run("doctor", "--subjects").output()).containsPattern("backup moved +ok");
     try (Stream<Path> files = Files.walk(box("state/backups/repository/restic/data"))) {
       for (Path pack : files.filter(it -> it.toFile().length() > 300_000).toList()) {
         byte[] bytes = Files.readAllBytes(pack);
@@ -207,6 +211,7 @@ final class RecoveryDrillIT {
       }
     }
     assertThat(attic.run("backup", "check").output()).contains("These lack some files");
+    assertThat(attic.run("doctor", "--subjects").output()).containsPattern("backup moved +failing");
     run(attic, "copies now");
     run(attic, "backup check");
     assertThat(attic.run("doctor").output()).contains("damaged files were found");

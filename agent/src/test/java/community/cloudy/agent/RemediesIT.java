@@ -118,7 +118,7 @@ final class RemediesIT {
     Path word = Files.writeString(folder.resolve("word"), "bread and honey\n");
     mends("config-first-password", 0, "--password-file=" + word);
     assertThat(type("config-open-gossip", 0).strip()).isBase64().hasSize(44);
-    assertThat(type("ldap-unused", 0)).contains("refuses connections");
+    assertThat(type("ldap-failing", 0)).contains("refuses connections");
     assertThat(type("module-ill", 0)).contains("/nowhere/haproxy");
     does("announce --type website --name gone --scheme http --port 9");
     assertThat(type("service-ill", 0)).containsIgnoringCase("refused");

@@ -30,6 +30,17 @@ final class DoctorCommand implements Callable<Integer> {
           "Also writes a support bundle to a new file: configuration without secrets, checks, members, events and metrics.")
   private Optional<Path> bundle = Optional.empty();
 
+  @Option(
+      names = "--probe",
+      description =
+          "Probes sites, modules, LDAP and agreements now, instead of reading their last results.")
+  private boolean probe;
+
+  @Option(
+      names = "--subjects",
+      description = "Lists each site, stack, zone and other subject with its last result and time.")
+  private boolean subjects;
+
   @Mixin private ConfigOptions config = new ConfigOptions();
 
   DoctorCommand(Cloudy cloudy) {
@@ -40,6 +51,10 @@ final class DoctorCommand implements Callable<Integer> {
   public Integer call() {
     bundle.ifPresent(this::write);
     JsonNode answer = answer();
+    if (subjects) {
+      printSubjects();
+      return exitCode(answer);
+    }
 
     Table table = cloudy.table(answer, "CHECK", "STATE", "EVIDENCE", "REMEDY");
     for (JsonNode check : answer.path("checks")) {
@@ -54,6 +69,19 @@ final class DoctorCommand implements Callable<Integer> {
     return exitCode(answer);
   }
 
+  private void printSubjects() {
+    JsonNode answer = cloudy.client().get("/v1/doctor/subjects");
+    Table table = cloudy.table(answer, "SUBJECT", "STATE", "OBSERVED", "EVIDENCE");
+    for (JsonNode one : answer.path("subjects")) {
+      table.add(
+          one.path("name").asText(),
+          one.path("state").asText(),
+          one.path("observed").asText(""),
+          one.path("evidence").asText());
+    }
+    table.print();
+  }
+
   static int exitCode(JsonNode answer) {
     return answer
             .path("checks")
@@ -66,7 +94,9 @@ final class DoctorCommand implements Callable<Integer> {
   /** Asks the agent, or looks for why it does not answer. */
   JsonNode answer() {
     try {
-      return cloudy.client().get("/v1/doctor");
+      return probe
+          ? cloudy.client().post("/v1/doctor/probe", Json.object())
+          : cloudy.client().get("/v1/doctor");
     } catch (CliException e) {
       if (e.exitCode() != Cloudy.UNREACHABLE) {
         throw e;

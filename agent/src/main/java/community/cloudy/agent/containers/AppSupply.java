@@ -14,6 +14,7 @@ import community.cloudy.containers.apps.FrontDoor;
 import community.cloudy.containers.apps.NodeValues;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.EngineException;
+import community.cloudy.containers.stacks.Stack;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.services.spi.Issue;
 import java.io.IOException;
@@ -73,9 +74,15 @@ public final class AppSupply implements AutoCloseable {
     AppSupply supply = new AppSupply(host, community, courier, accounts, clock);
     host.stacks().hooks().supplyBy(new NodeValues(supply::facts));
     host.apps().issuesBy(supply::issues);
-    var unused = activity.follow(supply.timer, LOOK, LOOK, supply.watch::look, "check the apps");
+    var unused = activity.follow(supply.timer, LOOK, LOOK, supply::check, "check the apps");
     unused = activity.follow(supply.timer, LOOK, LOOK, supply::resumeUpdates, "resume updates");
     return supply;
+  }
+
+  private boolean check() {
+    List<Stack> all = host.stacks().names().isEmpty() ? List.of() : host.stacks().list();
+    boolean isSettled = watch.look(all);
+    return host.probes().round(all, watch::isRefreshing) && isSettled;
   }
 
   private boolean resumeUpdates() {

@@ -59,6 +59,7 @@ public final class ContainerHost implements AutoCloseable {
   private final Stacks stacks;
   private final StackKeeper keeper;
   private final AppsHost apps;
+  private final StackProbes probes;
   private final UnusedImages images;
   private final SharedContainers shared;
   private final Activation activation;
@@ -75,6 +76,7 @@ public final class ContainerHost implements AutoCloseable {
       Adopted adopted,
       Stacks stacks,
       AppsHost apps,
+      StackProbes probes,
       UnusedImages images,
       SharedContainers shared,
       Activation activation,
@@ -86,6 +88,7 @@ public final class ContainerHost implements AutoCloseable {
     this.adopted = adopted;
     this.stacks = stacks;
     this.apps = apps;
+    this.probes = probes;
     this.images = images;
     this.shared = shared;
     this.activation = activation;
@@ -178,6 +181,12 @@ public final class ContainerHost implements AutoCloseable {
             adopted,
             stacks,
             apps,
+            new StackProbes(
+                stacks,
+                apps.running(),
+                name -> App.among(stacks.appliedFiles(name).content()),
+                clock,
+                System::nanoTime),
             images,
             shared,
             activation,
@@ -253,6 +262,11 @@ public final class ContainerHost implements AutoCloseable {
   /** Returns what closes the networks of private stacks. */
   public PrivateFirewall firewall() {
     return firewall;
+  }
+
+  /** Returns what visits the sites of stacks. */
+  public StackProbes probes() {
+    return probes;
   }
 
   /** Returns apps and backups. */

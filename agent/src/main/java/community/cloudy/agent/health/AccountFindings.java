@@ -5,6 +5,7 @@ import community.cloudy.auth.Account;
 import community.cloudy.auth.Lockouts;
 import community.cloudy.auth.Throttle;
 import community.cloudy.services.spi.Issue;
+import community.cloudy.services.spi.Subject.Kind;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -27,8 +28,8 @@ record AccountFindings(People people) {
         .map(
             it ->
                 it.alerted()
-                    ? Issue.warning("account " + it.login(), it.message(), it.at())
-                    : Issue.failing("account " + it.login(), it.message(), it.at()))
+                    ? Issue.warning(Kind.ACCOUNT.of(it.login()).toString(), it.message(), it.at())
+                    : Issue.failing(Kind.ACCOUNT.of(it.login()).toString(), it.message(), it.at()))
         .map(Finding::of)
         .toList();
   }

@@ -1,6 +1,5 @@
 package community.cloudy.agent.health;
 
-import community.cloudy.agent.alerts.Outcome;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.backup.RecoverySheet;
 import community.cloudy.agent.containers.AppsHost;
@@ -11,6 +10,8 @@ import community.cloudy.containers.backup.BackupException;
 import community.cloudy.containers.backup.Integrity;
 import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.containers.backup.Schedules;
+import community.cloudy.services.spi.Subject;
+import community.cloudy.services.spi.Subject.Kind;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,31 +45,35 @@ final class BackupFindings {
    * @param verdicts gets the status of each stack with data
    * @param needs returns the subjects that a stack's backup depends on
    */
-  static Check check(Node node, List<Verdict> verdicts, Function<String, List<String>> needs) {
+  static Check check(Node node, List<Verdict> verdicts, Function<String, List<Subject>> needs) {
     UnaryOperator<Finding> dependent =
         it ->
             it.is(Diagnosis.BACKUP_MISSED)
                 ? it.needing(needs.apply(it.seen().getOrDefault("stack", "")))
                 : it;
-    List<Finding> found = new ArrayList<>();
-    return Check.run(
+    Instant now = node.clock().instant();
+    return Check.guarded(
         "backup",
-        node.clock().instant(),
+        now,
         () -> {
-          of(node, verdicts::addAll).stream().map(dependent).forEach(found::add);
-          return found;
-        },
-        subject ->
-            found.stream().anyMatch(it -> it.is(Diagnosis.BACKUP_DISK))
-                ? Outcome.UNRESOLVED
-                : unlisted(subject, verdicts));
+          List<Finding> found = of(node, verdicts::addAll).stream().map(dependent).toList();
+          Check check = Check.of("backup", now, found);
+          return found.stream().anyMatch(it -> it.is(Diagnosis.BACKUP_DISK))
+              ? check.notSeeing(any -> true)
+              : check.listing(
+                  verdicts.stream()
+                      .filter(it -> it.schedule().isPresent())
+                      .map(BackupFindings::subject)
+                      .map(dependent)
+                      .toList());
+        });
   }
 
-  private static Outcome unlisted(String subject, List<Verdict> verdicts) {
-    boolean isScheduled =
-        verdicts.stream()
-            .anyMatch(it -> subject.equals("backup " + it.stack()) && it.schedule().isPresent());
-    return isScheduled || !subject.startsWith("backup ") ? Outcome.PASSES : Outcome.REMOVED;
+  /** A backup is as recent as the last one that was made. */
+  private static Finding subject(Verdict verdict) {
+    return verdict
+        .finding()
+        .about(Kind.BACKUP.of(verdict.stack()), verdict.newest().map(Verdict.Local::made));
   }
 
   private static List<Finding> of(Node node, Consumer<List<Verdict>> judged) {
@@ -96,7 +101,7 @@ final class BackupFindings {
                       missing.get().toString(),
                       "file",
                       disk.orElseThrow().note().toString()))
-              .needing(List.of("disk " + missing.get())));
+              .needing(List.of(Kind.DISK.of(missing.get().toString()))));
     }
     Set<Finding> found = new LinkedHashSet<>(grouped(verdicts));
     RecoverySheet sheet = evidence.sheet();
@@ -125,7 +130,7 @@ final class BackupFindings {
         ? Optional.empty()
         : Optional.of(
             new Finding(
-                "backup " + stack,
+                Kind.BACKUP.of(stack),
                 Diagnosis.BACKUP_KILLED,
                 Map.of("stack", stack, "services", Printable.plain(String.join(", ", services)))));
   }
@@ -141,7 +146,7 @@ final class BackupFindings {
           String named = all.stream().limit(MOST_NAMED).collect(Collectors.joining(", "));
           found.add(
               new Finding(
-                  "backup " + stack,
+                  Kind.BACKUP.of(stack),
                   Diagnosis.BACKUP_ROLLED_BACK,
                   Map.of("stack", stack, "backup", all.get(0), "backups", named)));
         });

@@ -4,6 +4,7 @@ import community.cloudy.agent.reload.RunningConfig;
 import community.cloudy.agent.validation.ConfigFault;
 import community.cloudy.agent.validation.ConfigReport;
 import community.cloudy.base.Message;
+import community.cloudy.services.spi.Subject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,7 @@ final class ConfigFindings {
 
   private static Finding finding(Finding.State state, String code, Message evidence) {
     return new Finding(
-        "config",
+        Subject.parse("config"),
         state,
         code,
         evidence,

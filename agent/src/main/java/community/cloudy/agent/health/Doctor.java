@@ -1,6 +1,5 @@
 package community.cloudy.agent.health;
 
-import community.cloudy.agent.alerts.Outcome;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.community.Release;
 import community.cloudy.agent.config.AgentConfig;
@@ -28,6 +27,8 @@ import community.cloudy.gossip.discovery.Discovery;
 import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.MemberStatus;
 import community.cloudy.gossip.serf.transport.Endpoint;
+import community.cloudy.services.spi.Subject;
+import community.cloudy.services.spi.Subject.Kind;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -46,6 +47,7 @@ import java.util.stream.Stream;
 
 /** The checks of the node itself, which {@link Issues} runs. They read the disk. */
 public final class Doctor {
+  private static final Subject REACHABILITY = Subject.parse("reachability");
   private static final long LEAST_SPACE = 64L << 20;
   private static final long LEAST_MEMORY = 64L << 20;
   private static final Set<PosixFilePermission> OTHERS =
@@ -71,28 +73,23 @@ public final class Doctor {
   List<Check> running(Instant now, List<Stack> stacks) {
     return List.of(
         Check.run("node", now, () -> List.of(clock(), disk(), memory())),
-        Check.run(Check.NETWORK, now, this::network),
-        Check.run("gossip", now, this::community).needing(Check.NETWORK),
-        Check.run("peers", now, () -> Finding.ofAll(node.peers().issues()), this::unlistedOfPeers)
-            .needing(Check.NETWORK),
-        new LostAgreements(node.modules().agreements()::all).check(now),
+        Check.run("network", now, this::network),
+        Check.ofFaults("gossip", now, this::community).needing(Subject.NETWORK),
+        Check.ofFaults("peers", now, () -> Finding.ofAll(node.peers().issues()))
+            .notSeeing(
+                it ->
+                    it.equals(REACHABILITY)
+                        && node.peers().status().way() == NetworkStatus.Way.UNKNOWN)
+            .needing(Subject.NETWORK),
+        new AgreementFindings(node.modules().agreements()::all, node.peers().confirmations())
+            .check(now),
         Check.run(
-                "ldap",
+                "certificate",
                 now,
-                () -> ldapServers().map(Doctor::ldap).toList(),
-                it -> it.startsWith("ldap ") ? Outcome.REMOVED : Outcome.PASSES)
-            .needing(Check.NETWORK),
-        Check.run(
-            "certificate",
-            now,
-            () -> certificates.ends().stream().map(this::certificate).toList(),
-            this::unlistedCertificate),
-        Check.run(
-            "account",
-            now,
-            () -> new AccountFindings(node.people()).all(now),
-            any -> Outcome.REMOVED),
-        Check.run("app", now, () -> apps(stacks)));
+                () -> certificates.ends().stream().map(this::certificate).toList())
+            .notSeeing(this::isUsedCertificate),
+        Check.run("account", now, () -> new AccountFindings(node.people()).all(now)),
+        Check.ofFaults("app", now, () -> apps(stacks)));
   }
 
   /** A node that runs on loopback, or that hears others, misses no network. */
@@ -107,27 +104,17 @@ public final class Doctor {
             || gossip.is(Diagnosis.GOSSIP_LINK_DOWN)
             || (gossip.isAlone() && !node.community().ownAddress().address().isLoopbackAddress());
     return isMissed
-        ? List.of(new Finding(Check.NETWORK, Diagnosis.NETWORK_DOWN, Map.of()))
+        ? List.of(new Finding(Subject.NETWORK, Diagnosis.NETWORK_DOWN, Map.of()))
         : List.of();
   }
 
-  private Outcome unlistedOfPeers(String subject) {
-    return subject.equals("reachability")
-            && node.peers().status().way() == NetworkStatus.Way.UNKNOWN
-        ? Outcome.UNRESOLVED
-        : Outcome.PASSES;
-  }
-
   /** A certificate that is in use and not listed could not be read, or was not shown yet. */
-  private Outcome unlistedCertificate(String subject) {
-    List<String> used =
-        Stream.concat(
-                config.api().tls().map(any -> "api.tls").stream(),
-                ldapServers().map(Directory.ServerState::server))
-            .toList();
-    return Check.nameIn(subject, "certificate")
-        .map(name -> used.contains(name) ? Outcome.UNRESOLVED : Outcome.REMOVED)
-        .orElse(Outcome.PASSES);
+  private boolean isUsedCertificate(Subject subject) {
+    return Stream.concat(
+            config.api().tls().map(any -> "api.tls").stream(),
+            ldapServers().map(Directory.ServerState::server))
+        .map(Kind.CERTIFICATE::of)
+        .anyMatch(subject::equals);
   }
 
   private Stream<Directory.ServerState> ldapServers() {
@@ -136,7 +123,7 @@ public final class Doctor {
 
   private List<Finding> community() {
     List<Finding> found = new ArrayList<>();
-    found.add(gossip().needing(List.of("address", "node")));
+    found.add(gossip().needing(List.of(Subject.parse("address"), Subject.parse("node"))));
     catalogue().ifPresent(found::add);
     found.add(address.look());
     node.community().services().pins().stream()
@@ -148,12 +135,12 @@ public final class Doctor {
   private Finding claimed(Discovery.Pin pin) {
     String name = Printable.of(pin.node());
     if (!pin.node().equals(node.community().localMember().name())) {
-      return new Finding("gossip " + name, Diagnosis.KEY_CLAIMED, Map.of("node", name));
+      return new Finding(Kind.GOSSIP.of(name), Diagnosis.KEY_CLAIMED, Map.of("node", name));
     }
     // Neighbours check the ports only for a key that they accept.
     boolean isAccepted = node.peers().status().way() != NetworkStatus.Way.UNKNOWN;
     return new Finding(
-        "gossip " + name,
+        Kind.GOSSIP.of(name),
         isAccepted ? Diagnosis.KEY_REPLACED : Diagnosis.KEY_UNACCEPTED,
         Map.of("node", name, "fingerprint", pin.key().fingerprint()));
   }
@@ -352,21 +339,11 @@ public final class Doctor {
             newer.map(Release::version).orElse("")));
   }
 
-  private static Finding ldap(Directory.ServerState server) {
-    Diagnosis diagnosis =
-        switch (server.state()) {
-          case OK -> Diagnosis.LDAP_ANSWERED;
-          case FAILING -> Diagnosis.LDAP_FAILING;
-          case UNKNOWN -> Diagnosis.LDAP_UNUSED;
-        };
-    return new Finding("ldap " + server.server(), diagnosis, Map.of("reason", server.reason()));
-  }
-
   private Finding certificate(Certificates.End end) {
     Instant now = node.clock().instant();
     Diagnosis soon = end.isSoon(now) ? Diagnosis.CERTIFICATE_ENDS : Diagnosis.CERTIFICATE_GOOD;
     return new Finding(
-        "certificate " + end.name(),
+        Kind.CERTIFICATE.of(end.name()),
         end.isOver(now) ? Diagnosis.CERTIFICATE_OVER : soon,
         Map.of("time", end.at().toString()));
   }
@@ -421,7 +398,7 @@ public final class Doctor {
 
   private static Finding lockout(Message who) {
     return new Finding(
-        "config",
+        Subject.parse("config"),
         Finding.State.WARNING,
         "config-lockout",
         who,

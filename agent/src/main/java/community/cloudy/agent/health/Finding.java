@@ -1,7 +1,11 @@
 package community.cloudy.agent.health;
 
 import community.cloudy.base.Message;
+import community.cloudy.base.Printable;
+import community.cloudy.gossip.discovery.Health;
 import community.cloudy.services.spi.Issue;
+import community.cloudy.services.spi.Subject;
+import community.cloudy.services.spi.SubjectStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +15,6 @@ import java.util.stream.Stream;
 /**
  * What a check found of one subject. It is an issue if it fails or warns.
  *
- * @param name the subject, such as {@code stack wiki}
  * @param code the kind of result, stable across releases
  * @param fix what to do; may be empty
  * @param seen values by name, for the dashboard's buttons and other programs
@@ -19,14 +22,14 @@ import java.util.stream.Stream;
  * @param needs the subjects whose failure explains a failure of this one
  */
 public record Finding(
-    String name,
+    Subject subject,
     State state,
     String code,
     Message evidence,
     Message fix,
     Map<String, String> seen,
     Optional<Instant> observed,
-    List<String> needs) {
+    List<Subject> needs) {
   private static final String BLOCKED = "check-blocked";
 
   /** How a check went. */
@@ -47,10 +50,15 @@ public record Finding(
     needs = List.copyOf(needs);
   }
 
+  /** Makes a result about a part that the node has once, such as its {@code clock}. */
+  Finding(String part, Diagnosis diagnosis, Map<String, String> seen) {
+    this(Subject.parse(part), diagnosis, seen);
+  }
+
   /** Makes a result of one of the agent's own checks. */
-  Finding(String name, Diagnosis diagnosis, Map<String, String> seen) {
+  Finding(Subject subject, Diagnosis diagnosis, Map<String, String> seen) {
     this(
-        name,
+        subject,
         diagnosis.state(),
         diagnosis.code(),
         diagnosis.evidence(seen),
@@ -67,18 +75,48 @@ public record Finding(
 
   static Finding of(Issue issue, Map<String, String> seen) {
     return new Finding(
-        issue.subject(),
+        Subject.parse(issue.subject()),
         issue.severity() == Issue.Severity.FAILING ? State.FAILING : State.WARNING,
         issue.code(),
         issue.evidence(),
         issue.fix().orElse(Message.EMPTY),
         seen,
         Optional.of(issue.observed()),
-        List.of());
+        Dependencies.in(issue.evidence()));
+  }
+
+  /** Returns what a subject's last probe says. */
+  static Finding of(SubjectStatus status, Map<String, String> seen) {
+    boolean isOk = status.state() == Health.State.OK;
+    return status
+        .issue()
+        .map(it -> of(it, seen))
+        .orElseGet(
+            () ->
+                new Finding(
+                    status.subject(),
+                    isOk ? State.OK : State.UNKNOWN,
+                    isOk ? "probe-ok" : "probe-unknown",
+                    status.evidence().mapValues(Printable::plain),
+                    Message.EMPTY,
+                    seen,
+                    status.observed(),
+                    List.of()));
+  }
+
+  /** Returns what was seen just now of a subject that has no issue. */
+  static Finding of(Subject subject, Health.State state, Message evidence, Instant now) {
+    return of(
+        new SubjectStatus(subject, state, evidence, Optional.of(now), Optional.empty()), Map.of());
   }
 
   static List<Finding> ofAll(List<Issue> issues) {
     return issues.stream().map(Finding::of).toList();
+  }
+
+  /** Returns the printed subject, such as {@code stack wiki}. */
+  public String name() {
+    return subject.toString();
   }
 
   /** Tells whether it has that result. */
@@ -100,14 +138,19 @@ public record Finding(
     return is(Diagnosis.GOSSIP_ALONE) || is(Diagnosis.GOSSIP_LOST);
   }
 
+  /** Tells whether it warns that its subject has been unknown for too long. */
+  boolean isStale() {
+    return code.equals(SubjectStatus.STALE);
+  }
+
   boolean isBlocked() {
     return code.equals(BLOCKED);
   }
 
   /** Returns a copy that also depends on these subjects. */
-  Finding needing(List<String> more) {
+  Finding needing(List<Subject> more) {
     return new Finding(
-        name,
+        subject,
         state,
         code,
         evidence,
@@ -117,15 +160,20 @@ public record Finding(
         Stream.concat(needs.stream(), more.stream()).toList());
   }
 
+  /** Returns the same result for that subject, as observed at that time. */
+  Finding about(Subject other, Optional<Instant> at) {
+    return new Finding(other, state, code, evidence, fix, seen, at, needs);
+  }
+
   /** Returns it as unknown: nobody can tell whether it would work without that other failure. */
   Finding blockedBy(Finding cause) {
     return new Finding(
-        name,
+        subject,
         State.UNKNOWN,
         BLOCKED,
         Message.of("doctor-blocked", evidence, cause.evidence),
         Message.EMPTY,
-        Map.of("cause", cause.name),
+        Map.of("cause", cause.name()),
         Optional.empty(),
         needs);
   }

@@ -4,11 +4,10 @@ import community.cloudy.agent.alerts.Observation;
 import community.cloudy.agent.alerts.Outcome;
 import community.cloudy.agent.modules.ModuleState;
 import community.cloudy.containers.stacks.Stack;
+import community.cloudy.services.spi.Subject;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -35,11 +34,7 @@ public final class HealthReport {
 
   HealthReport(
       List<Check> checks, List<ModuleState> modules, List<Stack> stacks, List<Verdict> verdicts) {
-    Map<String, Finding> failing = new HashMap<>();
-    checks.stream()
-        .flatMap(it -> it.findings().stream())
-        .filter(Finding::fails)
-        .forEach(it -> failing.putIfAbsent(it.name(), it));
+    Dependencies failing = new Dependencies(checks.stream().flatMap(it -> it.findings().stream()));
     this.checks = checks.stream().map(it -> it.given(failing)).toList();
     this.modules = modules;
     this.stacks = stacks;
@@ -67,6 +62,11 @@ public final class HealthReport {
         .toList();
   }
 
+  /** Returns the status of each subject that should exist. */
+  public List<Finding> subjects() {
+    return checks.stream().flatMap(it -> it.subjects().stream()).toList();
+  }
+
   private Stream<Finding> findings() {
     return checks.stream().flatMap(it -> it.findings().stream());
   }
@@ -77,8 +77,9 @@ public final class HealthReport {
   }
 
   /** Tells whether a subject fails, by itself or because of another. */
-  boolean fails(String subject) {
-    return findings().anyMatch(it -> it.name().equals(subject) && (it.fails() || it.isBlocked()));
+  boolean fails(Subject subject) {
+    return findings()
+        .anyMatch(it -> it.subject().equals(subject) && (it.fails() || it.isBlocked()));
   }
 
   /** Returns what the owner is alerted of. */
@@ -102,20 +103,32 @@ public final class HealthReport {
     return finding.fails() && NOT_ALERTED.stream().noneMatch(finding::is);
   }
 
-  /** Where it is not known which check reported a subject, the most cautious one decides. */
-  private Outcome outcome(String subject, String reportedBy) {
-    String check = reportedBy.isEmpty() && subject.startsWith("module ") ? subject : reportedBy;
-    return findings()
-        .filter(it -> it.name().equals(subject))
+  private Outcome outcome(String printed, String reportedBy) {
+    Subject subject = Subject.parse(printed);
+    return Stream.concat(findings(), subjects().stream())
+        .filter(it -> it.subject().equals(subject))
         .map(HealthReport::outcome)
         .max(Comparator.naturalOrder())
-        .or(
-            () ->
-                checks.stream()
-                    .filter(it -> check.isEmpty() || it.name().equals(check))
-                    .map(it -> it.unlisted().apply(subject))
-                    .max(Comparator.naturalOrder()))
-        .orElse(Outcome.REMOVED);
+        .orElseGet(() -> ofUnlisted(subject, reporters(subject, reportedBy)));
+  }
+
+  /** Older releases did not store the check. It is then that of the subject's kind, or any. */
+  private List<Check> reporters(Subject subject, String stored) {
+    Subject usual = subject.kind() == Subject.Kind.MODULE ? subject : subject.kind().whole();
+    String name = stored.isEmpty() ? usual.toString() : stored;
+    List<Check> named = checks.stream().filter(it -> it.name().equals(name)).toList();
+    return named.isEmpty() && stored.isEmpty() && subject.kind() != Subject.Kind.MODULE
+        ? checks
+        : named;
+  }
+
+  private static Outcome ofUnlisted(Subject subject, List<Check> reporters) {
+    if (reporters.stream().anyMatch(it -> it.unseen().test(subject))) {
+      return Outcome.UNRESOLVED;
+    }
+    return reporters.stream().anyMatch(it -> it.examined().test(subject))
+        ? Outcome.PASSES
+        : Outcome.REMOVED;
   }
 
   private static Outcome outcome(Finding finding) {
@@ -124,8 +137,13 @@ public final class HealthReport {
     }
     // These are unknown for good, although what had failed was checked.
     boolean isSettled = finding.is(Diagnosis.MODULE_IDLE) || finding.is(Diagnosis.ADDRESS_GUESSED);
-    return isAlerted(finding) || (finding.state() == Finding.State.UNKNOWN && !isSettled)
-        ? Outcome.UNRESOLVED
-        : Outcome.PASSES;
+    boolean passes =
+        switch (finding.state()) {
+          case OK -> true;
+          case WARNING -> !finding.isStale();
+          case FAILING -> !isAlerted(finding);
+          case UNKNOWN -> isSettled;
+        };
+    return passes ? Outcome.PASSES : Outcome.UNRESOLVED;
   }
 }

@@ -11,6 +11,7 @@ import community.cloudy.agent.state.Inventory;
 import community.cloudy.agent.state.StateCheck;
 import community.cloudy.containers.stacks.Stack;
 import community.cloudy.services.spi.Issue;
+import community.cloudy.services.spi.Subject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ public final class Issues {
   private final Node node;
   private final Doctor doctor;
   private final PathCheck paths;
+  private final Probes probes;
   private final Function<Instant, List<Issue>> state;
   private final AtomicReference<@Nullable Slow> last = new AtomicReference<>();
 
@@ -54,6 +56,12 @@ public final class Issues {
     this.node = node;
     doctor = new Doctor(node);
     paths = new PathCheck(node);
+    probes = new Probes(node);
+  }
+
+  /** Returns what runs the probes whose results the checks read. */
+  public Probes probes() {
+    return probes;
   }
 
   /** Runs every check. */
@@ -82,19 +90,21 @@ public final class Issues {
             stack -> stackCheck.map(it -> it.needs(stack)).orElse(List.of()),
             maxAge);
     List<Check> checks = new ArrayList<>(doctor.running(now, stacks));
-    checks.add(Check.run("box", now, this::box));
+    probes.directory().ifPresent(it -> checks.add(it.check()));
+    checks.add(Check.ofFaults("box", now, this::box));
     node.containers()
         .map(
             host ->
-                Check.run("hosting", now, () -> Finding.ofAll(new Hosting(node, host).issues())))
-        .ifPresent(it -> checks.add(it.needing(Check.ENGINE)));
+                Check.ofFaults(
+                    "hosting", now, () -> Finding.ofAll(new Hosting(node, host).issues())))
+        .ifPresent(it -> checks.add(it.needing(Subject.ENGINE)));
 
     node.containers()
-        .map(host -> Check.run("firewall", now, () -> ofStacks(host.firewall().issues(now))))
+        .map(host -> Check.ofFaults("firewall", now, () -> ofStacks(host.firewall().issues(now))))
         .ifPresent(checks::add);
     OwnFindings own = new OwnFindings(node, modules, stacks);
     modules.forEach(it -> checks.add(own.ofModule(it, now)));
-    checks.add(Check.run("service", now, own::services, own::unlisted).needing(Check.NETWORK));
+    checks.add(Check.guarded("service", now, () -> own.services(now)).needing(Subject.NETWORK));
     ofStacks.ifPresent(checks::add);
     checks.addAll(slow.checks());
     return new HealthReport(checks, modules, stacks, slow.verdicts());
@@ -106,10 +116,10 @@ public final class Issues {
             host.stacks(),
             node.config().node().data(),
             node.config().containers().apps().keepFree());
-    Check check = Check.run("disk", now, () -> Finding.ofAll(disks.issues(now)));
+    Check check = Check.ofFaults("disk", now, () -> Finding.ofAll(disks.issues(now)));
     // Whether a missing engine is an issue is for the check of the stacks to say.
-    return check.needs().contains(Check.ENGINE)
-        ? Check.run("disk", now, List::of, check.unlisted())
+    return check.needs().contains(Subject.ENGINE)
+        ? Check.of("disk", now, List.of()).notSeeing(check.unseen())
         : check;
   }
 
@@ -123,7 +133,7 @@ public final class Issues {
   private Slow slow(
       List<ModuleState> modules,
       List<Stack> all,
-      Function<String, List<String>> needs,
+      Function<String, List<Subject>> needs,
       Duration maxAge) {
     List<String> stacks = all.stream().map(Stack::name).toList();
     Instant begun = node.clock().running().instant();
@@ -140,9 +150,9 @@ public final class Issues {
     List<Check> checks = new ArrayList<>();
     checks.add(BackupFindings.check(node, verdicts, needs));
     node.containers().ifPresent(host -> checks.add(dataDisks(host, now)));
-    checks.add(Check.run("path", now, () -> paths.run(modules, all, now)));
-    checks.add(Check.run("config", now, doctor::setup));
-    checks.add(Check.run(Check.STATE, now, () -> Finding.ofAll(state.apply(now))));
+    checks.add(Check.ofFaults("path", now, () -> paths.run(modules, all, now)));
+    checks.add(Check.ofFaults("config", now, doctor::setup));
+    checks.add(Check.ofFaults("state", now, () -> Finding.ofAll(state.apply(now))));
     Slow made = new Slow(begun, reloads, stacks, verdicts, checks);
     last.updateAndGet(other -> other != null && other.begun().isAfter(begun) ? other : made);
     return made;
@@ -151,7 +161,7 @@ public final class Issues {
   /** Each subject is a kind and a stack's name, to whose page the dashboard then leads. */
   private static List<Finding> ofStacks(List<Issue> issues) {
     return issues.stream()
-        .map(it -> Finding.of(it, Map.of("stack", it.subject().replaceFirst("^\\S+ ", ""))))
+        .map(it -> Finding.of(it, Map.of("stack", Subject.parse(it.subject()).name())))
         .toList();
   }
 }

@@ -7,6 +7,8 @@ import community.cloudy.containers.backup.Schedules;
 import community.cloudy.containers.stacks.Stack;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.ServiceSpec;
+import community.cloudy.services.spi.Subject;
+import community.cloudy.services.spi.Subject.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -43,8 +45,8 @@ public record OwnFigures(Node node, HealthReport report) {
   public Map<String, Long> failingStacks() {
     Map<String, Long> all = new TreeMap<>();
     for (Stack stack : report.stacks()) {
-      boolean isLost = stack.up() && report.fails("stack");
-      all.put(stack.name(), flag(report.fails("stack " + stack.name()) || isLost));
+      boolean isLost = stack.up() && report.fails(Subject.ENGINE);
+      all.put(stack.name(), flag(report.fails(Kind.STACK.of(stack.name())) || isLost));
     }
     return all;
   }

@@ -11,6 +11,7 @@ import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.PathUse;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceModule;
+import community.cloudy.services.spi.Subject.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,7 +80,7 @@ final class PathCheck {
             trouble ->
                 new Issue(
                     trouble.cause().code(),
-                    "path " + Printable.of(path.toString()),
+                    Kind.PATH.of(Printable.of(path.toString())).toString(),
                     fails ? Issue.Severity.FAILING : Issue.Severity.WARNING,
                     Message.join(": ", List.of(whose, trouble.cause())),
                     now,

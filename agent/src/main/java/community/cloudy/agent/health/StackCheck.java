@@ -1,6 +1,5 @@
 package community.cloudy.agent.health;
 
-import community.cloudy.agent.alerts.Outcome;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.agent.containers.StackState;
 import community.cloudy.base.Message;
@@ -11,7 +10,11 @@ import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.stacks.ServiceState;
 import community.cloudy.containers.stacks.Stack;
 import community.cloudy.containers.stacks.StackException;
+import community.cloudy.gossip.discovery.Health;
 import community.cloudy.services.spi.Issue;
+import community.cloudy.services.spi.Subject;
+import community.cloudy.services.spi.Subject.Kind;
+import community.cloudy.services.spi.SubjectStatus;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,11 +30,13 @@ import java.util.stream.Stream;
 final class StackCheck {
   private static final Duration DROP_TOLD = Duration.ofDays(1);
 
+  private static final Subject REVERSE_PROXY = Kind.MODULE.of("web");
+
   private final ContainerHost host;
   private final Instant now;
   private final Map<String, String> missingDisks = new TreeMap<>();
   private List<Stack> stacks = List.of();
-  private Set<Path> mounted = Set.of();
+  private final List<Finding> subjects = new ArrayList<>();
 
   StackCheck(ContainerHost host, Instant now) {
     this.host = host;
@@ -40,7 +44,19 @@ final class StackCheck {
   }
 
   Check run() {
-    return Check.run("stack", now, this::findings, this::unlisted);
+    Check check = Check.run("stack", now, this::findings);
+    // Without Docker, the stacks that others made are not even listed.
+    boolean hasEngine = host.engine().status() instanceof EngineStatus.Ok;
+    return check
+        .listing(subjects)
+        .examining(StackCheck::isMounted)
+        .notSeeing(
+            it -> it.kind() == Kind.STACK && (!hasEngine || missingDisks.containsKey(it.name())));
+  }
+
+  private static boolean isMounted(Subject disk) {
+    return Mounted.all().stream()
+        .anyMatch(it -> disk.equals(Kind.DISK.of(Printable.of(it.place().toString()))));
   }
 
   /** Returns the stacks that {@link #run} saw. */
@@ -50,7 +66,7 @@ final class StackCheck {
 
   private List<Finding> findings() {
     stacks = host.stacks().list();
-    mounted = Mounted.all().stream().map(Mounted::place).collect(Collectors.toSet());
+
     stacks.stream()
         .filter(Stack::managed)
         .map(Stack::name)
@@ -68,23 +84,56 @@ final class StackCheck {
         .forEach((disk, at) -> ofDrop(disk, at).ifPresent(found::add));
     List<Stack> wanted = stacks.stream().filter(it -> !isSuspended(it)).toList();
     if (wanted.stream().anyMatch(it -> it.services().isEmpty())) {
-      found.add(new Finding(Check.ENGINE, Diagnosis.STACKS_UNKNOWN, Map.of()));
+      found.add(new Finding(Subject.ENGINE, Diagnosis.STACKS_UNKNOWN, Map.of()));
+      wanted.forEach(it -> withoutFault(it).ifPresent(subjects::add));
       return found;
     }
     for (Stack stack : stacks) {
       volumeLoss(stack)
           .or(() -> ofStack(stack).filter(any -> !isSuspended(stack)))
           .or(() -> ignoredFiles(stack))
-          .ifPresent(it -> found.add(it.needing(needs(stack.name()))));
+          .map(it -> it.about(it.subject(), Optional.of(now)))
+          .or(() -> withoutFault(stack).filter(any -> !isSuspended(stack)))
+          .ifPresent(it -> subjects.add(it.needing(needs(stack.name()))));
+    }
+    subjects.stream().filter(it -> it.state() != Finding.State.OK).forEach(found::add);
+    for (Stack stack : wanted) {
+      for (SubjectStatus site : host.probes().sites(stack)) {
+        Finding finding =
+            Finding.of(site, Map.of("stack", stack.name())).needing(List.of(REVERSE_PROXY));
+        subjects.add(finding);
+        // The failure of a site is reported as that of its stack.
+        if (site.state() == Health.State.UNKNOWN && StackState.of(stack) == StackState.OK) {
+          found.add(finding);
+        }
+      }
     }
     return OwnFindings.orWell(found, "stack", Diagnosis.STACKS_WELL, wanted.size());
   }
 
+  /** Returns what Docker shows of a stack without a fault; empty if it should not run. */
+  private Optional<Finding> withoutFault(Stack stack) {
+    Subject subject = Kind.STACK.of(Printable.of(stack.name()));
+    return switch (StackState.of(stack)) {
+      case OK ->
+          Optional.of(Finding.of(subject, Health.State.OK, Message.of("doctor-stack-runs"), now));
+      case STARTING ->
+          Optional.of(Finding.of(host.probes().starting(stack), Map.of("stack", stack.name())));
+      case SAVING ->
+          Optional.of(
+              Finding.of(subject, Health.State.UNKNOWN, Message.of("doctor-stack-saving"), now));
+      case UNKNOWN, FAILING ->
+          Optional.of(
+              Finding.of(subject, Health.State.UNKNOWN, Message.of("doctor-stacks-unknown"), now));
+      case STOPPED, DOWN -> Optional.empty();
+    };
+  }
+
   /** Returns the subjects without which a stack can neither run nor be backed up. */
-  List<String> needs(String stack) {
+  List<Subject> needs(String stack) {
     return Stream.concat(
-            Stream.of(Check.ENGINE, "state stacks/.state/" + stack + "/stack.json"),
-            Stream.ofNullable(missingDisks.get(stack)).map(disk -> "disk " + disk))
+            Stream.of(Subject.ENGINE, Kind.STATE.of("stacks/.state/" + stack + "/stack.json")),
+            Stream.ofNullable(missingDisks.get(stack)).map(Kind.DISK::of))
         .toList();
   }
 
@@ -97,7 +146,7 @@ final class StackCheck {
     List<String> names =
         missingDisks.keySet().stream().filter(it -> disk.equals(missingDisks.get(it))).toList();
     return new Finding(
-        "disk " + disk,
+        Kind.DISK.of(disk),
         Diagnosis.DATA_DISK_MISSING,
         Map.of("disk", disk, "stack", names.get(0), "stacks", String.join(", ", names)));
   }
@@ -107,7 +156,9 @@ final class StackCheck {
     if (at.plus(DROP_TOLD).isBefore(now) || missingDisks.containsValue(place)) {
       return Optional.empty();
     }
-    Issue issue = Issue.warning("disk " + place, Message.of("data-disk-dropped", place, at), now);
+    Issue issue =
+        Issue.warning(
+            Kind.DISK.of(place).toString(), Message.of("data-disk-dropped", place, at), now);
     return Optional.of(
         Finding.of(issue.withFix(Message.of("data-disk-dropped-fix")), Map.of("disk", place)));
   }
@@ -127,7 +178,8 @@ final class StackCheck {
     return loss.map(
         it ->
             Finding.of(
-                Issue.failing("stack " + stack.name(), it, now), Map.of("stack", stack.name())));
+                Issue.failing(Kind.STACK.of(stack.name()).toString(), it, now),
+                Map.of("stack", stack.name())));
   }
 
   private Optional<Finding> ignoredFiles(Stack stack) {
@@ -148,38 +200,12 @@ final class StackCheck {
               alone + " -f " + String.join(" -f ", ignored),
               alone);
       return Optional.of(
-          Finding.of(Issue.warning("stack " + name, message, now), Map.of("stack", name)));
+          Finding.of(
+              Issue.warning(Kind.STACK.of(name).toString(), message, now), Map.of("stack", name)));
     } catch (StackException | PolicyException e) {
       // Its files were edited by hand, and applying them says what is wrong.
       return Optional.empty();
     }
-  }
-
-  private Outcome unlisted(String subject) {
-    if (subject.startsWith("disk /")) {
-      return mounted.stream().anyMatch(it -> subject.equals("disk " + Printable.of(it.toString())))
-          ? Outcome.PASSES
-          : Outcome.REMOVED;
-    }
-    return Check.nameIn(subject, "stack").map(this::outcome).orElse(Outcome.PASSES);
-  }
-
-  private Outcome outcome(String name) {
-    // Without Docker, the stacks that others made are not even listed.
-    if (!(host.engine().status() instanceof EngineStatus.Ok) || missingDisks.containsKey(name)) {
-      return Outcome.UNRESOLVED;
-    }
-    StackState state =
-        stacks.stream()
-            .filter(it -> Printable.of(it.name()).equals(name) && !isSuspended(it))
-            .findFirst()
-            .map(StackState::of)
-            .orElse(StackState.DOWN);
-    return switch (state) {
-      case OK -> Outcome.PASSES;
-      case STOPPED, DOWN -> Outcome.REMOVED;
-      case STARTING, SAVING, FAILING, UNKNOWN -> Outcome.UNRESOLVED;
-    };
   }
 
   private static Optional<Finding> ofStack(Stack stack) {
@@ -192,7 +218,7 @@ final class StackCheck {
         .map(
             problem ->
                 new Finding(
-                    "stack " + name,
+                    Kind.STACK.of(name),
                     Diagnosis.STACK_PROBLEM,
                     Map.of("reason", problem, "stack", name)));
   }
@@ -202,7 +228,7 @@ final class StackCheck {
     String name = Printable.of(stack.name());
     if (!stack.siteProblem().isEmpty()) {
       return new Finding(
-          "stack " + name,
+          Kind.STACK.of(name),
           Diagnosis.STACK_UNREACHABLE,
           Map.of("reason", Printable.plain(stack.siteProblem()), "stack", name));
     }
@@ -212,11 +238,11 @@ final class StackCheck {
             .noneMatch(container -> container.state().isUp());
     return isDown && !stack.problem().isEmpty()
         ? new Finding(
-            "stack " + name,
+            Kind.STACK.of(name),
             Diagnosis.STACK_DOWN,
             Map.of("reason", Printable.plain(stack.problem())))
         : new Finding(
-            "stack " + name,
+            Kind.STACK.of(name),
             Diagnosis.STACK_ILL,
             Map.of("services", failing(stack), "stack", name));
   }

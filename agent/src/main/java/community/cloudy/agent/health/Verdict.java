@@ -7,6 +7,7 @@ import community.cloudy.containers.backup.OwnImages;
 import community.cloudy.containers.backup.Schedules;
 import community.cloudy.containers.data.Place;
 import community.cloudy.services.spi.Issue;
+import community.cloudy.services.spi.Subject.Kind;
 import community.cloudy.services.spi.restore.OffSite;
 import java.time.Duration;
 import java.time.Instant;
@@ -100,7 +101,7 @@ public record Verdict(
    */
   List<Finding> findings() {
     if (obstacle.isPresent()) {
-      Issue issue = Issue.failing("backup " + stack, obstacle.get(), now);
+      Issue issue = Issue.failing(Kind.BACKUP.of(stack).toString(), obstacle.get(), now);
       return Stream.concat(Stream.of(Finding.of(issue, Map.of("stack", stack))), failure().stream())
           .toList();
     }
@@ -222,6 +223,6 @@ public record Verdict(
     for (int i = 0; i < namesAndValues.length; i += 2) {
       seen.put(namesAndValues[i].toString(), Printable.plain(namesAndValues[i + 1].toString()));
     }
-    return new Finding("backup " + stack, diagnosis, seen);
+    return new Finding(Kind.BACKUP.of(stack), diagnosis, seen);
   }
 }

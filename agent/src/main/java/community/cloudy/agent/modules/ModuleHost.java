@@ -23,11 +23,13 @@ import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.Archives;
 import community.cloudy.services.spi.Messenger;
+import community.cloudy.services.spi.ProbeResults;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.ServiceInstance;
 import community.cloudy.services.spi.ServiceModule;
+import community.cloudy.services.spi.Subject;
 import community.cloudy.services.spi.Tally;
 import community.cloudy.services.spi.carry.Apps;
 import community.cloudy.services.spi.json.Json;
@@ -484,6 +486,16 @@ public final class ModuleHost implements AutoCloseable {
   /** Tells whether a module no longer checks the subject of an earlier issue. */
   public boolean hasStoppedChecking(String id, String subject) {
     return one(id).instance().filter(it -> it.hasStoppedChecking(subject)).isPresent();
+  }
+
+  /** Tells whether a module lists all its subjects of a kind. */
+  public boolean probes(String id, Subject.Kind kind) {
+    return one(id).results().stream().anyMatch(it -> it.kind() == kind);
+  }
+
+  /** Tells whether a subject of a module has failed, but not yet often enough to be an issue. */
+  public boolean isConfirming(String id) {
+    return one(id).results().stream().anyMatch(ProbeResults::isConfirming);
   }
 
   /** Returns the module itself. */

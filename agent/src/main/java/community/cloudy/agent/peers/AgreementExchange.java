@@ -47,11 +47,12 @@ final class AgreementExchange {
 
   private static final long PENDING_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
-  private static final long GRANTED_NANOS = TimeUnit.MINUTES.toNanos(10);
+  private static final long GRANTED_NANOS = AgreementConfirmations.PERIOD.toNanos();
 
   private final Agreements store;
   private final Owner owner;
   private final Transport transport;
+  private final AgreementConfirmations confirmations;
   private final Map<Agreement, Attempt> attempts = new ConcurrentHashMap<>();
   private final Map<Agreement, Exception> undelivered = new ConcurrentHashMap<>();
   private final Map<String, Object> sending = new ConcurrentHashMap<>();
@@ -78,7 +79,9 @@ final class AgreementExchange {
     JsonNode post(String node, String path, JsonNode body) throws IOException;
   }
 
-  AgreementExchange(Agreements store, Owner owner, Transport transport) {
+  AgreementExchange(
+      Agreements store, Owner owner, AgreementConfirmations confirmations, Transport transport) {
+    this.confirmations = confirmations;
     this.store = store;
     this.owner = owner;
     this.transport = transport;
@@ -278,6 +281,7 @@ final class AgreementExchange {
   /** Sends what is due; blocks. */
   void send() {
     List<Agreement> all = store.all().stream().filter(it -> !id(it).isEmpty()).toList();
+    confirmations.expect(all);
     attempts.keySet().retainAll(all);
     undelivered.keySet().retainAll(all);
     for (Agreement one : all) {
@@ -291,6 +295,14 @@ final class AgreementExchange {
         deliver(one);
       }
     }
+  }
+
+  /** Asks now about each agreement that this node relies on; blocks. */
+  void confirm() {
+    confirmations.expect(store.all());
+    store.all().stream()
+        .filter(it -> it.granted() && confirmations.status(it).isPresent())
+        .forEach(this::deliver);
   }
 
   boolean isRetrying() {
@@ -365,9 +377,11 @@ final class AgreementExchange {
       }
       Agreement answer = reader.apply(transport.post(one.node(), path, body));
       undelivered.remove(one);
+      confirmations.answered(one, answer);
       attempts.replace(one, attempt, new Attempt(attempt.nanos(), 0));
       return Optional.of(answer);
     } catch (IOException | IllegalArgumentException e) {
+      confirmations.unanswered(one, e);
       // Modules report their own requests, which may also go by an older protocol.
       if (isPlain(one)
           && one.direction() == Direction.OUTGOING

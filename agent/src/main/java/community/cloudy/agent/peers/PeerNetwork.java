@@ -63,6 +63,7 @@ final class PeerNetwork implements AutoCloseable {
       PeerService.Parts node,
       GossipPort gossip,
       AgreementDecisions decisions,
+      AgreementConfirmations confirmations,
       RouterMapping router,
       Runnable changed) {
     this.node = node;
@@ -72,7 +73,7 @@ final class PeerNetwork implements AutoCloseable {
     ModuleHost modules = node.modules();
     fixed = node.config().gossip().advertise().isPresent();
     calls = new NodeCalls(new PeerClient(modules.peers(), PeerServer.NODE, Duration.ofSeconds(4)));
-    exchange = new AgreementExchange(modules.agreements(), decisions, this::post);
+    exchange = new AgreementExchange(modules.agreements(), decisions, confirmations, this::post);
     modules.agreements().deliverBy(exchange::deliver);
     announcedCalls =
         new NodeCalls(
@@ -320,6 +321,10 @@ final class PeerNetwork implements AutoCloseable {
 
   void checkForClone() {
     clones.askIfDue();
+  }
+
+  void confirmAgreements() {
+    exchange.confirm();
   }
 
   void sendAgreements() {

@@ -40,6 +40,7 @@ public final class PeerService implements AutoCloseable {
   private final Parts node;
   private final AgreementDecisions decisions;
   private final RouterMapping router;
+  private final AgreementConfirmations confirmations;
   private final TaskQueue timer = TaskQueue.serial("peers").discarding();
   private final ExecutorService workers =
       Executors.newCachedThreadPool(new DaemonThreads("peers-work"));
@@ -74,6 +75,7 @@ public final class PeerService implements AutoCloseable {
     this.node = node;
     decisions = new AgreementDecisions(node.community(), node.modules());
     router = new RouterMapping(node.folder());
+    confirmations = new AgreementConfirmations(node.clock(), System::nanoTime);
   }
 
   public PeerService start() {
@@ -114,7 +116,9 @@ public final class PeerService implements AutoCloseable {
                 node.community()
                     .gossipPort()
                     .map(
-                        gossip -> new PeerNetwork(node, gossip, decisions, router, this::stepSoon));
+                        gossip ->
+                            new PeerNetwork(
+                                node, gossip, decisions, confirmations, router, this::stepSoon));
           }
           network.ifPresent(
               open -> {
@@ -124,6 +128,7 @@ public final class PeerService implements AutoCloseable {
                 open.step();
               });
           List<Agreement> all = node.modules().agreements().all();
+          confirmations.expect(all);
           if (all.isEmpty()) {
             agreementIssues = List.of();
           } else {
@@ -174,6 +179,15 @@ public final class PeerService implements AutoCloseable {
 
   public AgreementDecisions decisions() {
     return decisions;
+  }
+
+  public AgreementConfirmations confirmations() {
+    return confirmations;
+  }
+
+  /** Asks the neighbours now whether their agreements hold; blocks. */
+  public void confirmAgreements() {
+    network.ifPresent(PeerNetwork::confirmAgreements);
   }
 
   /** Returns what is wrong now. */

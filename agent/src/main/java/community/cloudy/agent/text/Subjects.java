@@ -29,6 +29,7 @@ public final class Subjects {
       case "box-address" -> Message.of("subject-box-address");
       case "catalogue" -> Message.of("subject-catalogue");
       case "certificate" -> Message.of("subject-certificate");
+      case "channel" -> Message.of("subject-channel");
       case "clock" -> Message.of("subject-clock");
       case "compose" -> Message.of("subject-compose");
       case "config" -> Message.of("subject-config");
@@ -36,6 +37,7 @@ public final class Subjects {
       case "path" -> Message.of("subject-path");
       case "disk" -> Message.of("subject-disk");
       case "firewall" -> Message.of("subject-firewall");
+      case "folder" -> Message.of("subject-folder");
       case "gossip" -> Message.of("subject-gossip");
       case "ldap" -> Message.of("subject-ldap");
       case "memory" -> Message.of("subject-memory");
@@ -55,6 +57,7 @@ public final class Subjects {
       case "state" -> Message.of("subject-state");
       case "test" -> Message.of("subject-test");
       case "tunnel" -> Message.of("subject-tunnel");
+      case "zone" -> Message.of("subject-zone");
       default -> Message.EMPTY;
     };
   }

@@ -7,6 +7,8 @@ import community.cloudy.containers.backup.Coverage;
 import community.cloudy.containers.backup.Retention;
 import community.cloudy.containers.backup.Schedule;
 import community.cloudy.containers.backup.Schedules;
+import community.cloudy.services.spi.StopsProbe;
+import community.cloudy.services.spi.Subject.Kind;
 import community.cloudy.services.spi.restore.OffSite;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -88,6 +90,7 @@ final class BackupFindingsTest {
   }
 
   @Test
+  @StopsProbe(Kind.BACKUP)
   void noAppComesBackWithoutEachPieceOfEvidence() {
     assertThat(verdict("photos", app -> {}).comesBack()).isTrue();
     lacks(

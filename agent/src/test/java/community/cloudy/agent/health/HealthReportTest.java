@@ -3,12 +3,20 @@ package community.cloudy.agent.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import community.cloudy.agent.alerts.Outcome;
+import community.cloudy.agent.peers.AgreementConfirmations;
 import community.cloudy.base.Message;
 import community.cloudy.services.spi.Issue;
+import community.cloudy.services.spi.ProbeResults;
+import community.cloudy.services.spi.Subject;
+import community.cloudy.services.spi.Subject.Kind;
+import community.cloudy.services.spi.SubjectStatus;
 import community.cloudy.services.spi.peer.Agreement;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -17,11 +25,11 @@ final class HealthReportTest {
 
   private static Finding failing(String subject, String... needs) {
     return Finding.of(Issue.failing(subject, Message.uncoded("broken"), NOW))
-        .needing(List.of(needs));
+        .needing(Stream.of(needs).map(Subject::parse).toList());
   }
 
   private static Check check(String name, Finding... findings) {
-    return Check.run(name, NOW, () -> List.of(findings));
+    return Check.ofFaults(name, NOW, () -> List.of(findings));
   }
 
   private static HealthReport report(Check... checks) {
@@ -43,7 +51,7 @@ final class HealthReportTest {
             check("stack", failing("stack wiki", "disk /srv"), failing("disk /srv")));
 
     assertThat(report.issues()).map(Finding::name).containsExactly("service shop", "disk /srv");
-    assertThat(report.fails("stack wiki")).as("for its metric").isTrue();
+    assertThat(report.fails(Kind.STACK.of("wiki"))).as("for its metric").isTrue();
     assertThat(report.forAlerts().outcome().apply("stack wiki", "stack"))
         .isEqualTo(Outcome.UNRESOLVED);
   }
@@ -67,10 +75,9 @@ final class HealthReportTest {
 
   @Test
   void silenceIsNoRecoveryWhileADependencyFailsOrTheModuleIsOff() {
-    Check graphs = check("module graphs").needing(Check.NETWORK);
+    Check graphs = check("module graphs").needing(Subject.NETWORK);
 
-    assertThat(
-            outcome("device mast", graphs.name(), graphs, check("network", failing(Check.NETWORK))))
+    assertThat(outcome("device mast", graphs.name(), graphs, check("network", failing("network"))))
         .isEqualTo(Outcome.UNRESOLVED);
     assertThat(outcome("device mast", graphs.name(), check("network"))).isEqualTo(Outcome.REMOVED);
     assertThat(outcome("device mast", graphs.name(), graphs)).isEqualTo(Outcome.PASSES);
@@ -78,7 +85,8 @@ final class HealthReportTest {
 
   @Test
   void lostAgreementsAreOneIssueThatOnlyANewGrantResolves() {
-    Agreement asked = Agreement.outgoing("watch", "cellar", "k", "");
+    Agreement asked =
+        Agreement.outgoing("watch", "cellar", "k", "").withNote(Agreement.REQUEST_ID, "1");
     Agreement granted = asked.with(Agreement.State.GRANTED);
     Agreement copies =
         Agreement.outgoing("copies", "cellar", "k", "").with(Agreement.State.GRANTED);
@@ -96,7 +104,32 @@ final class HealthReportTest {
   }
 
   private static Check agreements(Agreement... all) {
-    return new LostAgreements(() -> List.of(all)).check(NOW);
+    AgreementConfirmations confirmations = new AgreementConfirmations(() -> NOW, () -> 0);
+    confirmations.expect(List.of(all));
+    Stream.of(all).forEach(it -> confirmations.answered(it, it));
+    return new AgreementFindings(() -> List.of(all), confirmations).check(NOW);
+  }
+
+  @Test
+  void anAlertEndsAsRecoveredOnlyByAFreshResult() {
+    AtomicLong nanos = new AtomicLong();
+    ProbeResults zones = new ProbeResults(Kind.ZONE, Duration.ZERO, 1, () -> NOW, nanos::get);
+    Supplier<Outcome> outcome =
+        () ->
+            outcome(
+                "zone a",
+                "module bind",
+                Check.of("module bind", NOW, List.of())
+                    .listing(
+                        zones.statuses().stream().map(it -> Finding.of(it, Map.of())).toList()));
+
+    assertThat(outcome.get()).isEqualTo(Outcome.REMOVED);
+    zones.expect(List.of("a"));
+    assertThat(outcome.get()).as("after a start").isEqualTo(Outcome.UNRESOLVED);
+    nanos.addAndGet(SubjectStatus.GRACE.toNanos());
+    assertThat(outcome.get()).as("with its warning").isEqualTo(Outcome.UNRESOLVED);
+    zones.ok("a", Message.EMPTY);
+    assertThat(outcome.get()).isEqualTo(Outcome.PASSES);
   }
 
   @Test
@@ -122,7 +155,7 @@ final class HealthReportTest {
             .map(
                 it ->
                     Finding.of(
-                        Issue.failing("folder " + it, Message.of("input-missing", " " + it), NOW),
+                        Issue.failing("folder " + it, Message.of("input-missing", it), NOW),
                         Map.of("module", "syncthing")))
             .toArray(Finding[]::new);
 

@@ -2,8 +2,13 @@ package community.cloudy.agent.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.serf.wire.Bytes;
+import community.cloudy.services.spi.BreaksSubject;
+import community.cloudy.services.spi.StopsProbe;
+import community.cloudy.services.spi.Subject.Kind;
+import community.cloudy.services.spi.SubjectStatus;
 import community.cloudy.services.spi.TestCatalogue;
 import community.cloudy.services.spi.peer.Agreement;
 import community.cloudy.services.spi.peer.Agreement.State;
@@ -13,10 +18,12 @@ import community.cloudy.services.spi.peer.OwnRequests;
 import community.cloudy.services.spi.peer.Peer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +39,9 @@ final class AgreementExchangeTest implements AgreementExchange.Owner, AgreementH
   private AgreementExchange exchange;
   private Agreement request;
   private boolean isOlder;
+  private long nanos;
+  private final AgreementConfirmations confirmations =
+      new AgreementConfirmations(InstantSource.system(), () -> nanos);
 
   @BeforeEach
   void start(@TempDir Path folder) {
@@ -39,11 +49,13 @@ final class AgreementExchangeTest implements AgreementExchange.Owner, AgreementH
     catalogue.key("cellar", new NodeKey(Bytes.utf8("c".repeat(32))));
     cellar = new Agreements(folder.resolve("cellar.json"), catalogue);
     attic = new OwnRequests(new Agreements(folder.resolve("attic.json"), catalogue), "shelf");
-    AgreementExchange theirs = new AgreementExchange(cellar, this, (node, path, body) -> body);
+    AgreementExchange theirs =
+        new AgreementExchange(cellar, this, confirmations, (node, path, body) -> body);
     exchange =
         new AgreementExchange(
             attic.store(),
             this,
+            confirmations,
             (node, path, body) -> {
               assertThat(path).isEqualTo(AgreementExchange.SUBJECT_PATH);
               if (isOlder) {
@@ -101,6 +113,36 @@ final class AgreementExchangeTest implements AgreementExchange.Owner, AgreementH
     attic.askNow(request.withTerms(Map.of("room", "5g")));
     grant(INCOMING.amendment().withTerms(Map.of("room", "3g")));
     bothHave("GRANTED 3g");
+  }
+
+  private Optional<Health.State> state() {
+    return confirmations.status(attic.store().all().get(0)).map(SubjectStatus::state);
+  }
+
+  @Test
+  @BreaksSubject(Kind.AGREEMENT)
+  @StopsProbe(Kind.AGREEMENT)
+  void aGrantIsOkOnlyWhileTheOtherNodeConfirmsIt() {
+    attic.askNow(request);
+    grant(INCOMING);
+    bothHave("GRANTED 1g");
+    exchange.confirm();
+    assertThat(state()).contains(Health.State.OK);
+
+    nanos += TimeUnit.HOURS.toNanos(1);
+    assertThat(state()).contains(Health.State.UNKNOWN);
+    exchange.confirm();
+    assertThat(state()).contains(Health.State.OK);
+
+    isOlder = true;
+    exchange.confirm();
+    assertThat(state()).contains(Health.State.UNKNOWN);
+
+    isOlder = false;
+    end(INCOMING);
+    exchange.confirm();
+    assertThat(state()).contains(Health.State.UNKNOWN);
+    assertThat(attic.store().all()).allMatch(Agreement::lost);
   }
 
   @Test
@@ -209,6 +251,7 @@ final class AgreementExchangeTest implements AgreementExchange.Owner, AgreementH
         new AgreementExchange(
             cellar,
             this,
+            confirmations,
             (node, path, body) -> {
               calls.add(node + path);
               return body;

@@ -3,10 +3,8 @@ package community.cloudy.containers.apps;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
-import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.ContainerState;
 import community.cloudy.containers.stacks.CheckedSaving;
-import community.cloudy.containers.stacks.ServiceState;
 import community.cloudy.containers.stacks.Stack;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
@@ -17,28 +15,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Applies the node's values again when they have changed, and checks what visitors get. One thread
- * looks; any may read.
- */
+/** Applies the node's values again when they have changed. One thread looks; any may read. */
 public final class AppWatch {
   private static final Logger log = LoggerFactory.getLogger(AppWatch.class);
 
-  /** An idle node looks seldom, and must still visit once a minute. */
-  private static final long VISIT_NANOS = TimeUnit.SECONDS.toNanos(55);
-
   // All in looks.
-  private static final int VISIT_EVERY = 6;
+
   private static final int CONFIRMED = 2;
   private static final int PROXY_GONE = 30;
   private static final int RETRY_EVERY = 360;
 
   private final Stacks stacks;
   private final RunningApps running;
+  private final Set<String> refreshing = ConcurrentHashMap.newKeySet();
   private final Map<String, Watched> watched = new HashMap<>();
   private final Map<String, Message> outdated = new ConcurrentHashMap<>();
 
@@ -50,9 +42,6 @@ public final class AppWatch {
     String pending = "";
     boolean isChanging;
     int pendingLooks;
-    int failedVisits;
-    int looks;
-    long visitedAt;
   }
 
   /** Does nothing before {@link #look}. */
@@ -66,22 +55,24 @@ public final class AppWatch {
     return new TreeMap<>(outdated);
   }
 
+  /** Tells whether a stack is about to get new values, without which its site may not work. */
+  public boolean isRefreshing(String stack) {
+    return refreshing.contains(stack);
+  }
+
   /**
    * Looks at all stacks; to be called about every ten seconds. Blocks.
    *
-   * @return whether no change or failure is being confirmed, so that the next look can wait longer
+   * @return whether no change is being confirmed, so that the next look can wait longer
    */
-  public boolean look() {
+  public boolean look(List<Stack> all) {
     stacks.hooks().refreshBy(this::beforeStart);
-    List<Stack> active =
-        stacks.names().isEmpty()
-            ? List.of()
-            : stacks.list().stream().filter(this::isActive).toList();
+    List<Stack> active = all.stream().filter(this::isActive).toList();
     for (String name : Set.copyOf(watched.keySet())) {
       if (active.stream().noneMatch(it -> it.name().equals(name))) {
         watched.remove(name);
         outdated.remove(name);
-        stacks.hooks().siteProblem(name, "");
+        refreshing.remove(name);
       }
     }
     for (Stack stack : active) {
@@ -91,7 +82,7 @@ public final class AppWatch {
         log.debug("Stack not checked name={} reason={}", stack.name(), e.getMessage());
       }
     }
-    return watched.values().stream().noneMatch(it -> it.isChanging || it.failedVisits > 0);
+    return watched.values().stream().noneMatch(it -> it.isChanging);
   }
 
   private void look(Stack stack, Watched state) {
@@ -99,6 +90,7 @@ public final class AppWatch {
     if (state.plain.equals(version) || stacks.forBackups().isBackedUp(stack.name())) {
       return;
     }
+    refreshing.remove(stack.name());
     StackFiles files = stacks.appliedFiles(stack.name());
     Optional<App> app = App.among(files.content());
     String env = Installation.env(files.content());
@@ -106,13 +98,8 @@ public final class AppWatch {
         && !env.contains(Need.PREFIX)
         && !files.content().containsKey(NodeValues.CA)) {
       state.plain = version;
-      stacks.hooks().siteProblem(stack.name(), "");
-    } else if (!refresh(stack, files, state)
-        && (state.looks++ % VISIT_EVERY == 0
-            || System.nanoTime() - state.visitedAt > VISIT_NANOS
-            || state.failedVisits > 0
-            || !stack.siteProblem().isEmpty())) {
-      visit(stack, app, state);
+    } else if (refresh(stack, files, state)) {
+      refreshing.add(stack.name());
     }
   }
 
@@ -193,7 +180,7 @@ public final class AppWatch {
                 }
                 return !now.changed();
               });
-      state.looks = 0;
+
       if (!applied) {
         outdated.put(name, Message.of("app-values-edited", name));
       }
@@ -203,38 +190,6 @@ public final class AppWatch {
       } else {
         outdated.put(name, Message.of("app-values-failed", e));
       }
-    }
-  }
-
-  private void visit(Stack stack, Optional<App> app, Watched state) {
-    state.looks = 1;
-    state.visitedAt = System.nanoTime();
-    boolean isHealthy =
-        stack.services().orElse(List.of()).stream()
-            .allMatch(
-                it -> it.state() == ServiceState.State.OK || it.state() == ServiceState.State.DONE);
-    var rule = stacks.access().get(stack.name());
-    Optional<Container> site =
-        isHealthy || rule.isPresent() ? running.site(stack.name()) : Optional.empty();
-    boolean isUnreachable =
-        rule.filter(it -> site.isPresent() && running.isUnreachable(stack.name(), site.get(), it))
-            .isPresent();
-    Optional<Message> problem =
-        isUnreachable
-            ? Optional.of(Message.of("site-unreachable"))
-            : site.filter(any -> isHealthy).flatMap(it -> running.visit(stack.name(), it, app));
-    // After a boot, the proxy may start minutes later than the apps.
-    int patience =
-        isUnreachable && running.door().get().equals(FrontDoor.NONE) ? PROXY_GONE : CONFIRMED;
-    state.failedVisits =
-        problem.isPresent() && !stacks.forBackups().isBackedUp(stack.name())
-            ? state.failedVisits + 1
-            : 0;
-    if (state.failedVisits == 0 || state.failedVisits > patience) {
-      stacks
-          .hooks()
-          .siteProblem(
-              stack.name(), state.failedVisits == 0 ? "" : problem.orElseThrow().toString());
     }
   }
 }

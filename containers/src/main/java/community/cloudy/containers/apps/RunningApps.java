@@ -14,6 +14,7 @@ import community.cloudy.containers.engine.ExecResult;
 import community.cloudy.containers.engine.PublishedPort;
 import community.cloudy.containers.stacks.StackException;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
@@ -111,20 +112,31 @@ public record RunningApps(Engine engine, Supplier<FrontDoor> door, Supplier<Stri
    * @return what a visitor would find wrong; empty also if there is no site or nothing to ask
    */
   public Optional<Message> visit(String stack, Optional<App> app) {
-    return site(stack).flatMap(site -> visit(stack, site, app));
+    Optional<Container> site = site(stack);
+    try {
+      return site.isEmpty() ? Optional.empty() : visit(stack, site.get(), app);
+    } catch (IOException e) {
+      // The proxy and the announced port have health checks of their own.
+      return Optional.empty();
+    }
   }
 
   Optional<Container> site(String stack) {
     return containers(stack)
-        .filter(
-            it ->
-                it.labels().containsKey(LABEL + "type")
-                    && it.labels().getOrDefault(LABEL + "path", "").matches("/[\\w.~/-]*"))
+        .filter(it -> hasSite(it) && it.labels().containsKey(LABEL + "path"))
         .findFirst();
   }
 
+  /** Tells whether a container's labels say that it has web pages. */
+  public static boolean hasSite(Container container) {
+    String type = container.labels().getOrDefault(LABEL + "type", "");
+    String usual = type.equals("web") || type.equals("website") ? "/" : "";
+    return !type.isEmpty()
+        && container.labels().getOrDefault(LABEL + "path", usual).matches("/[\\w.~/-]*");
+  }
+
   /** Tells whether a private site's port is closed, and the proxy has no place for a login. */
-  boolean isUnreachable(String stack, Container site, StackAccess access) {
+  public boolean isUnreachable(String stack, Container site, StackAccess access) {
     return site.ports().stream()
             .filter(it -> isSite(site, it))
             .anyMatch(
@@ -163,8 +175,8 @@ public record RunningApps(Engine engine, Supplier<FrontDoor> door, Supplier<Stri
             labels.getOrDefault(LABEL + "type", ""));
   }
 
-  Optional<Message> visit(String stack, Container site, Optional<App> app) {
-    boolean hasFrontPage = app.filter(it -> it.contract().needs().contains(Need.URL)).isPresent();
+  /** Returns where this node reaches each origin of a site; a visit begins at the first. */
+  public Map<String, InetSocketAddress> origins(String stack, Container site) {
     Map<String, String> labels = site.labels();
     Optional<FrontDoor.Route> route = route(stack, site);
     Map<String, InetSocketAddress> origins = new LinkedHashMap<>();
@@ -194,19 +206,26 @@ public record RunningApps(Engine engine, Supplier<FrontDoor> door, Supplier<Stri
             at);
       }
     }
-    try {
-      return origins.isEmpty()
-          ? Optional.empty()
-          : new SiteVisit(
-                  origins,
-                  route.map(FrontDoor.Route::pass).orElse(Map.of()),
-                  hasFrontPage,
-                  home.map(FrontDoor.HomePort::origin))
-              .problem(URI.create(origins.keySet().iterator().next() + labels.get(LABEL + "path")));
-    } catch (IOException e) {
-      // The proxy and the announced port have health checks of their own.
-      return Optional.empty();
-    }
+    return origins;
+  }
+
+  /**
+   * Opens one site of a stack, and returns what a visitor would find wrong.
+   *
+   * @throws IOException if nothing accepts a connection
+   */
+  public Optional<Message> visit(String stack, Container site, Optional<App> app)
+      throws IOException {
+    Map<String, InetSocketAddress> origins = origins(stack, site);
+    Optional<FrontDoor.Route> route = route(stack, site);
+    String first =
+        origins.keySet().stream().findFirst().orElseThrow(() -> new ConnectException(site.name()));
+    return new SiteVisit(
+            origins,
+            route.map(FrontDoor.Route::pass).orElse(Map.of()),
+            app.filter(it -> it.contract().needs().contains(Need.URL)).isPresent(),
+            route.flatMap(FrontDoor.Route::home).map(FrontDoor.HomePort::origin))
+        .problem(URI.create(first + site.labels().getOrDefault(LABEL + "path", "/")));
   }
 
   /**

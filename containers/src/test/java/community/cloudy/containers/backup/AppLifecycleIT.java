@@ -156,7 +156,7 @@ final class AppLifecycleIT {
     Stacks stacks = agentAt("10.9.8.9");
     CompletableFuture<Void> boot = CompletableFuture.runAsync(stacks::restore);
     new AppWatch(stacks, new RunningApps(first.engine(), () -> FrontDoor.NONE, () -> "10.9.8.9"))
-        .look();
+        .look(stacks.list());
     boot.join();
 
     assertThat(stacks.get("wiki").problem()).isEmpty();

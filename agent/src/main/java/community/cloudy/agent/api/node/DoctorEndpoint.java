@@ -69,7 +69,7 @@ final class DoctorEndpoint {
     static DoctorCheck of(Finding finding, Instant checked) {
       Map<String, Message> seen = new TreeMap<>();
       finding.seen().forEach((name, text) -> seen.put(name, Message.uncoded(text)));
-      if (finding.observed().isPresent()) {
+      if (finding.observed().isPresent() && finding.isIssue()) {
         // Released clients take the texts of a reported issue from here.
         seen.putAll(Map.of("evidence", finding.evidence(), "fix", finding.fix()));
       }
@@ -119,6 +119,33 @@ final class DoctorEndpoint {
 
   CompletableFuture<Reply> answer(Call call) {
     return blocking.run(() -> Reply.json(new Findings(list(issues.fresh()))));
+  }
+
+  record SubjectList(List<SubjectResult> subjects) {}
+
+  record SubjectResult(
+      String name,
+      Finding.State state,
+      @Sentence Message evidence,
+      String code,
+      @Doc("When it was last probed; for a backup, when the newest was made.")
+          Optional<Instant> observed) {
+    static SubjectResult of(Finding it) {
+      return new SubjectResult(it.name(), it.state(), it.evidence(), it.code(), it.observed());
+    }
+  }
+
+  CompletableFuture<Reply> subjects(Call call) {
+    return blocking.run(
+        () ->
+            Reply.json(
+                new SubjectList(
+                    issues.fresh().subjects().stream().map(SubjectResult::of).toList())));
+  }
+
+  CompletableFuture<Reply> probe(Call call) {
+    call.body().end();
+    return issues.probes().now().thenCompose(any -> answer(call));
   }
 
   CompletableFuture<Reply> closeSecrets(Call call) {

@@ -106,6 +106,8 @@ public final class NodeRoutes {
             recovery::unlock),
         Route.get("issues", VIEWER, "/v1/issues", doctor::issues),
         Route.get("doctor", OPERATOR, "/v1/doctor", doctor::answer),
+        Route.get("doctorSubjects", OPERATOR, "/v1/doctor/subjects", doctor::subjects),
+        Route.post("probeNow", OPERATOR, "/v1/doctor/probe", Deed.of("node.probe"), doctor::probe),
         Route.get("supportBundle", ADMIN, "/v1/doctor/bundle", doctor::bundle));
   }
 }

@@ -123,6 +123,14 @@ public final class NodeWords {
             "Those of backups and configuration may be a minute old. Viewers get the evidence only of modules, services and stacks.");
     api.tells("doctor", "Looks for what is wrong with the node.", DoctorEndpoint.Findings.class);
     api.tells(
+        "doctorSubjects",
+        "Lists each site, stack, zone and other subject with its last result.",
+        DoctorEndpoint.SubjectList.class);
+    api.tells(
+        "probeNow",
+        "Probes all subjects now, for up to 25 seconds, and then answers as the doctor does.",
+        DoctorEndpoint.Findings.class);
+    api.tells(
             "supportBundle",
             "Tells whoever helps from afar what they need.",
             SupportBundle.Bundle.class)
