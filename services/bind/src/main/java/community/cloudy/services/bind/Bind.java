@@ -13,6 +13,7 @@ import community.cloudy.services.bind.settings.BindSettings;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.LastGood;
 import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.ProbeResults;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceInstance;
@@ -48,9 +49,10 @@ final class Bind implements ServiceInstance<BindSettings> {
   private final Importing importing;
   private final Imports imports;
   private final Sight sight;
-  private final SecondaryZones secondaries = new SecondaryZones();
-  private final Subdomains subdomains = new Subdomains();
-  private final UnloadedLists unloaded = new UnloadedLists();
+  private final PrimaryZones primaries;
+  private final SecondaryZones secondaries;
+  private final Subdomains subdomains;
+  private final UnloadedLists unloaded;
   private final List<ModuleContext.Cancellable> repeated = new ArrayList<>();
   private final Workload workload;
   private volatile InUse inUse;
@@ -61,6 +63,10 @@ final class Bind implements ServiceInstance<BindSettings> {
 
   private Bind(BindSettings settings, ModuleContext context) {
     this.context = context;
+    primaries = new PrimaryZones(context, this);
+    secondaries = new SecondaryZones(context);
+    subdomains = new Subdomains(context);
+    unloaded = new UnloadedLists(context);
     account = Account.of(settings);
 
     configuration = new Configuration(settings, context, new Rights(account.user()));
@@ -113,11 +119,9 @@ final class Bind implements ServiceInstance<BindSettings> {
     refreshCatalogue();
     repeated.add(context.follow(Duration.ofSeconds(1), this::tick));
     repeated.addAll(sight.begin());
-    repeated.add(
-        context.every(
-            SecondaryZones.PERIOD,
-            () -> secondaries.check(inUse, dns(), context.clock().instant())));
-    repeated.add(context.every(Subdomains.PERIOD, this::checkZones));
+    repeated.add(context.every(PrimaryZones.PERIOD, this::checkPrimaries));
+    repeated.add(context.every(SecondaryZones.PERIOD, this::checkSecondaries));
+    repeated.add(context.every(Subdomains.PERIOD, () -> checkZones(false)));
     repeated.add(context.every(Duration.ofSeconds(30), this::refreshBlocklists));
     refreshBlocklists();
     repeated.add(context.every(Duration.ofSeconds(15), this::followHousehold));
@@ -161,10 +165,9 @@ final class Bind implements ServiceInstance<BindSettings> {
   }
 
   private Health look() {
-    List<String> lines = workload.log(100);
-    Health health = named(inUse).look(lines);
-    if (health.state() == Health.State.OK) {
-      sight.lookAtZones();
+    Health health = named(inUse).look(() -> workload.log(100));
+    if (health.state() == Health.State.OK && !answers()) {
+      primaries.checkAll();
     }
     // Only after named has failed: the test opens the ports for a moment.
     List<String> denied =
@@ -234,6 +237,7 @@ final class Bind implements ServiceInstance<BindSettings> {
       refused = Optional.ofNullable(e.getMessage());
       throw e;
     } finally {
+      checkPrimaries();
       context.changed();
     }
   }
@@ -290,20 +294,68 @@ final class Bind implements ServiceInstance<BindSettings> {
       return false;
     }
     failures = 0;
-    sight.lookAtZones();
+    primaries.checkUnserved();
     if (!state.pid().equals(pid)) {
       pid = state.pid();
       catalogue.ifPresent(CatalogueSync::doubt);
     }
-    return catalogue.map(CatalogueSync::tick).orElse(true) && sight.unserved().isEmpty();
+    return catalogue.map(CatalogueSync::tick).orElse(true) && primaries.unserved().isEmpty();
   }
 
-  /** A named that is down has its own issue, and somebody else's has other zones. */
-  private void checkZones() {
-    if (context.mode() == RunMode.PROCESS && workload.state().health().state() == Health.State.OK) {
-      subdomains.check(inUse, dns(), context.clock().instant());
-      unloaded.check(policies().lists(), dns(), context.clock().instant());
+  private boolean answers() {
+    return workload.state().health().state() == Health.State.OK;
+  }
+
+  private void checkPrimaries() {
+    if (answers()) {
+      primaries.checkSome();
+    } else {
+      primaries.expect();
+      markUnknown(primaries.results());
     }
+  }
+
+  private void checkSecondaries() {
+    secondaries.check(inUse, dns(), context.clock().instant());
+  }
+
+  /** Somebody else's named has other zones. */
+  private void checkZones(boolean all) {
+    if (context.mode() != RunMode.PROCESS) {
+      return;
+    }
+    if (answers()) {
+      subdomains.check(inUse, dns(), context.clock().instant(), all);
+      unloaded.check(policies().lists(), dns(), context.clock().instant());
+    } else {
+      subdomains.expect(inUse);
+      markUnknown(subdomains.results());
+      markUnknown(unloaded.results());
+    }
+  }
+
+  /** A named that is down has its own issue. */
+  private void markUnknown(ProbeResults results) {
+    Message why = workload.state().health().message();
+    results.statuses().forEach(it -> results.unknown(it.subject().name(), why));
+  }
+
+  @Override
+  public List<ProbeResults> subjects() {
+    return List.of(
+        primaries.results(), secondaries.results(), subdomains.results(), unloaded.results());
+  }
+
+  @Override
+  public void probe() {
+    if (answers()) {
+      primaries.checkAll();
+    } else {
+      markUnknown(primaries.results());
+    }
+    checkSecondaries();
+    checkZones(true);
+    sight.probe();
   }
 
   private void refreshBlocklists() {
@@ -408,7 +460,7 @@ final class Bind implements ServiceInstance<BindSettings> {
             context,
             inUse,
             workload.state(),
-            sight.unserved(),
+            primaries.unserved(),
             sight.outside(),
             sight.world(),
             catalogue.map(CatalogueSync::seen),
@@ -422,10 +474,7 @@ final class Bind implements ServiceInstance<BindSettings> {
   public List<Issue> issues() {
     List<Issue> all = new ArrayList<>(configuration.issues());
     importing.outcome(inUse.settings().guifi()).flatMap(LastGood::issue).ifPresent(all::add);
-    all.addAll(secondaries.issues());
-    all.addAll(subdomains.issues());
     all.addAll(configuration.blocklists().issues());
-    all.addAll(unloaded.issues());
     Account.issue(inUse.settings(), context.clock().instant()).ifPresent(all::add);
     inUse.leftOut().stream()
         .filter(it -> it.key().startsWith("include"))

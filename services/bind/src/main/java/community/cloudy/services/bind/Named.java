@@ -16,8 +16,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import org.xbill.DNS.Name;
 
 /**
  * Sees whether named works, by asking it.
@@ -34,7 +34,7 @@ record Named(boolean isForeign, int port, Dns dns) {
    *
    * @param log its last lines, which may say why it does not
    */
-  Health look(List<String> log) {
+  Health look(Supplier<List<String>> log) {
     try {
       if (dns.isOurs() || isForeign) {
         return new Health(Health.State.OK, Message.of("answers-on-port", port));
@@ -42,7 +42,8 @@ record Named(boolean isForeign, int port, Dns dns) {
       return failing(Message.of("dns-port-taken", port));
     } catch (IOException e) {
       boolean isTaken =
-          log.stream().anyMatch(l -> l.contains("could not listen") || IGNORED.matcher(l).find());
+          log.get().stream()
+              .anyMatch(l -> l.contains("could not listen") || IGNORED.matcher(l).find());
       Message reason = isTaken ? Message.of("dns-port-in-use") : Message.from(e);
       return failing(Message.of("dns-port-silent", port, reason));
     }
@@ -62,15 +63,6 @@ record Named(boolean isForeign, int port, Dns dns) {
 
   private static Health failing(Message evidence) {
     return new Health(Health.State.FAILING, evidence);
-  }
-
-  /** Returns the first zone of the community for which it does not answer. */
-  Optional<Name> firstUnserved(List<Zone.Primary> zones) {
-    return zones.stream()
-        .filter(zone -> !isForeign && zone.view().includes(View.INTERNAL))
-        .filter(zone -> serial(zone).isEmpty())
-        .map(Zone::name)
-        .findFirst();
   }
 
   /**

@@ -7,6 +7,10 @@ import community.cloudy.services.bind.named.ServedZone;
 import community.cloudy.services.bind.settings.Server;
 import community.cloudy.services.bind.zone.Zone;
 import community.cloudy.services.spi.Issue;
+import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.ProbeResults;
+import community.cloudy.services.spi.RunMode;
+import community.cloudy.services.spi.Subject;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,16 +19,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.SOARecord;
 
 /** Finds secondary zones that are not served, or will expire because their primary is silent. */
 final class SecondaryZones {
   static final Duration PERIOD = Duration.ofSeconds(15);
-  private static final Logger log = LoggerFactory.getLogger(SecondaryZones.class);
 
   // BIND's limits for the timers of an SOA record.
   private static final long MIN_REFRESH_SECONDS = 300;
@@ -33,31 +35,56 @@ final class SecondaryZones {
   /** Zones as they were first seen with their present expiry, before any retry. */
   private final Map<String, ServedZone> refreshed = new TreeMap<>();
 
-  private Set<String> suspects = Set.of();
-  private volatile List<Issue> issues = List.of();
+  private final ProbeResults results;
+  private final boolean isForeign;
 
-  List<Issue> issues() {
-    return issues;
+  SecondaryZones(ModuleContext context) {
+    // A zone counts at the second check in a row, because its first transfer takes a moment.
+    results = context.probeResults(Subject.Kind.ZONE, PERIOD, 2);
+    isForeign = context.mode() == RunMode.EXTERNAL;
   }
 
-  /** A zone counts at the second check in a row, because its first transfer takes a moment. */
+  ProbeResults results() {
+    return results;
+  }
+
   synchronized void check(InUse used, Dns dns, Instant now) {
-    Map<String, Issue> found = new TreeMap<>();
+    Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    used.plan().zones().stream()
+        .filter(it -> it instanceof Zone.Secondary && !isForeign)
+        .forEach(it -> names.add(it.name().toString(true)));
     try {
-      for (ServedZone zone : served(used)) {
+      List<ServedZone> all = served(used);
+      Map<String, Optional<Issue>> found = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+      for (ServedZone zone : all) {
         if (zone.type().equals("secondary") || zone.type().equals("slave")) {
-          issue(zone, used, dns, now)
-              .ifPresent(
-                  it -> found.put(it.subject(), it.withFix(Message.of("dns-secondary-fix"))));
+          found.merge(
+              zone.name(), issue(zone, used, dns, now), (one, other) -> one.or(() -> other));
+        }
+      }
+      names.addAll(found.keySet());
+      results.expect(names);
+      for (String name : names) {
+        Optional<Issue> issue = found.computeIfAbsent(name, it -> Optional.of(dead(it, used, now)));
+        if (all.isEmpty()) {
+          results.unknown(name, Message.of("dns-zones-unlisted"));
+        } else if (issue.isPresent()) {
+          results.failed(name, issue.get().withFix(Message.of("dns-secondary-fix")));
+        } else {
+          results.ok(name, Message.of("dns-zone-served"));
         }
       }
     } catch (IOException e) {
-      // Not knowing is no recovery. A named that is down has its own issue.
-      log.debug("Secondary zones not checked reason={}", e.getMessage());
-      return;
+      // Only named knows the zones of followed servers and included files.
+      results.statuses().forEach(it -> names.add(it.subject().name()));
+      results.expect(names);
+      names.forEach(name -> results.unknown(name, Message.from(e)));
     }
-    issues = found.values().stream().filter(it -> suspects.contains(it.subject())).toList();
-    suspects = found.keySet();
+  }
+
+  private static Issue dead(String zone, InUse used, Instant now) {
+    return Issue.failing(
+        "zone " + zone, Message.of("dns-secondary-dead", zone, primaries(zone, used)), now);
   }
 
   /** Does not ask a named that can have no secondary zone. */
@@ -72,10 +99,8 @@ final class SecondaryZones {
   private Optional<Issue> issue(ServedZone zone, InUse used, Dns dns, Instant now)
       throws IOException {
     String subject = "zone " + zone.name();
-    if (zone.serial().filter(it -> it >= 0).isEmpty()) {
-      return Optional.of(
-          Issue.failing(
-              subject, Message.of("dns-secondary-dead", zone.name(), primaries(zone, used)), now));
+    if (!zone.isLoaded()) {
+      return Optional.of(dead(zone.name(), used, now));
     }
     Optional<SOARecord> soa =
         zone.view().equals("internal")
@@ -89,7 +114,8 @@ final class SecondaryZones {
             at ->
                 Issue.warning(
                     subject,
-                    Message.of("dns-secondary-expires", zone.name(), at, primaries(zone, used)),
+                    Message.of(
+                        "dns-secondary-expires", zone.name(), at, primaries(zone.name(), used)),
                     now));
   }
 
@@ -111,13 +137,12 @@ final class SecondaryZones {
   }
 
   /** A zone that is not in the plan comes from a followed server or from an included file. */
-  private static String primaries(ServedZone zone, InUse used) {
+  private static String primaries(String zone, InUse used) {
     List<Server> servers =
         used.plan().zones().stream()
             .filter(
                 it ->
-                    it instanceof Zone.Secondary
-                        && it.name().toString(true).equalsIgnoreCase(zone.name()))
+                    it instanceof Zone.Secondary && it.name().toString(true).equalsIgnoreCase(zone))
             .map(it -> ((Zone.Secondary) it).primaries())
             .findFirst()
             .orElseGet(() -> used.settings().follow().stream().map(it -> it.server()).toList());

@@ -10,7 +10,6 @@ import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.Workload;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +20,7 @@ final class Sight {
   private static final Logger log = LoggerFactory.getLogger(Sight.class);
   private static final Duration OFTEN = Duration.ofSeconds(10);
 
-  /** How often it is looked from outside for each look at the world. */
+  /** What is steady is looked at only each so many times: the readiness check sees a hang. */
   private static final int SELDOM = 6;
 
   private final ModuleContext context;
@@ -29,8 +28,9 @@ final class Sight {
   private final Workload workload;
   private volatile Health outside = Health.unchecked();
   private volatile World world;
-  private volatile Optional<Name> unserved = Optional.empty();
+
   private final AtomicInteger looks = new AtomicInteger();
+  private final AtomicInteger outsideLooks = new AtomicInteger();
 
   Sight(ModuleContext context, Bind bind, Workload workload, BindSettings settings) {
     this.context = context;
@@ -49,6 +49,7 @@ final class Sight {
   void forget(BindSettings settings) {
     world = World.unknown(settings);
     looks.set(0);
+    outsideLooks.set(0);
   }
 
   /** Returns how it answers where the community asks. */
@@ -61,24 +62,12 @@ final class Sight {
     return world.health();
   }
 
-  /** Returns a zone of its own for which it does not answer. */
-  Optional<Name> unserved() {
-    return unserved;
-  }
-
-  /**
-   * Asks for each zone when named has come up, and from then on until all are served. It answers
-   * before it has loaded them, and runs on without one that it cannot load.
-   */
-  void lookAtZones() {
-    Optional<Name> before = unserved;
-    if (!isWell() || before.isPresent()) {
-      InUse used = bind.inUse();
-      unserved = bind.named(used).firstUnserved(used.plan().primaries());
-      if (!unserved.equals(before)) {
-        context.changed();
-      }
-    }
+  /** Looks at both now. */
+  void probe() {
+    outsideLooks.set(0);
+    looks.set(0);
+    lookFromOutside();
+    lookAtTheWorld();
   }
 
   private boolean isWell() {
@@ -86,6 +75,12 @@ final class Sight {
   }
 
   private void lookFromOutside() {
+    if (!isWell() || outside.state() != Health.State.OK) {
+      outsideLooks.set(0);
+    }
+    if (outsideLooks.getAndIncrement() % SELDOM != 0) {
+      return;
+    }
     InUse used = bind.inUse();
     Entrance entrance = used.settings().entrance(context.address());
     if (isWell() && entrance.isTelling()) {

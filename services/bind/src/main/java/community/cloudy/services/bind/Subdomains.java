@@ -6,13 +6,14 @@ import community.cloudy.services.bind.named.Dns;
 import community.cloudy.services.bind.settings.Server;
 import community.cloudy.services.bind.zone.Zone;
 import community.cloudy.services.spi.Issue;
+import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.ProbeResults;
+import community.cloudy.services.spi.Subject;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,40 +29,45 @@ final class Subdomains {
   /** Each silent server costs a time-out, so a long list is checked in turns. */
   private static final int AT_ONCE = 4;
 
-  private static final int CONFIRMED = 2;
+  private static final int MAX_TURNS = 10;
 
   /** The owner cannot repair those that come from guifi.net. */
   private static final Set<String> OWN = Set.of("settings", "file");
 
-  private final Map<Name, Integer> failures = new HashMap<>();
+  private final ProbeResults results;
   private int next;
-  private volatile List<Issue> issues = List.of();
 
-  List<Issue> issues() {
-    return issues;
+  Subdomains(ModuleContext context) {
+    results = context.probeResults(Subject.Kind.ZONE, PERIOD.multipliedBy(MAX_TURNS), 2);
   }
 
-  synchronized void check(InUse used, Dns dns, Instant now) {
+  ProbeResults results() {
+    return results;
+  }
+
+  /** Takes the subjects from the settings, and returns them. */
+  List<Name> expect(InUse used) {
     List<Name> zones = used.settings().recursion() ? of(used) : List.of();
-    failures.keySet().retainAll(Set.copyOf(zones));
-    for (int i = 0; i < Math.min(AT_ONCE, zones.size()); i++) {
+    results.expect(zones.stream().map(it -> it.toString(true)).toList());
+    return zones;
+  }
+
+  synchronized void check(InUse used, Dns dns, Instant now, boolean all) {
+    List<Name> zones = expect(used);
+    int most = all ? zones.size() : Math.max(AT_ONCE, zones.size() / MAX_TURNS + 1);
+    for (int i = 0; i < Math.min(most, zones.size()); i++) {
       next = (next + 1) % zones.size();
       Name zone = zones.get(next);
+      String name = zone.toString(true);
       if (resolves(zone, servers(used, zone), dns, now)) {
-        failures.remove(zone);
+        results.ok(name, Message.of("dns-subdomain-resolves"));
       } else {
-        failures.merge(zone, 1, Integer::sum);
+        results.failed(
+            name,
+            Issue.warning("zone " + name, Message.of("dns-subdomain-dead", name), now)
+                .withFix(Message.of("dns-subdomain-fix")));
       }
     }
-    issues =
-        zones.stream()
-            .filter(it -> failures.getOrDefault(it, 0) >= CONFIRMED)
-            .map(it -> it.toString(true))
-            .map(
-                it ->
-                    Issue.warning("zone " + it, Message.of("dns-subdomain-dead", it), now)
-                        .withFix(Message.of("dns-subdomain-fix")))
-            .toList();
   }
 
   private static List<Name> of(InUse used) {

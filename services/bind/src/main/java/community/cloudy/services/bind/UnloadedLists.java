@@ -4,6 +4,9 @@ import community.cloudy.base.Message;
 import community.cloudy.services.bind.named.Dns;
 import community.cloudy.services.bind.named.PolicyZones;
 import community.cloudy.services.spi.Issue;
+import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.ProbeResults;
+import community.cloudy.services.spi.Subject;
 import community.cloudy.services.spi.blocklist.BlockedNames;
 import java.io.IOException;
 import java.time.Instant;
@@ -11,27 +14,33 @@ import java.util.List;
 
 /** Finds blocklists that named was given and has not loaded: it runs on without. Thread-safe. */
 final class UnloadedLists {
-  private List<BlockedNames> suspects = List.of();
-  private volatile List<Issue> issues = List.of();
+  private final ProbeResults results;
 
-  List<Issue> issues() {
-    return issues;
+  UnloadedLists(ModuleContext context) {
+    // A list counts at the second check in a row, because a long one takes a while.
+    results = context.probeResults(Subject.Kind.OTHER, Subdomains.PERIOD, 2);
   }
 
-  /** A list counts at the second check in a row, because a long one takes a while. */
-  synchronized void check(List<BlockedNames> lists, Dns dns, Instant now) {
-    List<BlockedNames> found = lists.stream().filter(it -> !isLoaded(it, dns)).toList();
-    issues =
-        found.stream()
-            .filter(suspects::contains)
-            .map(
-                it ->
-                    Issue.warning(
-                        "bind.blocklists " + it.source(),
-                        Message.of("dns-blocklist-unloaded", it.source()),
-                        now))
-            .toList();
-    suspects = found;
+  ProbeResults results() {
+    return results;
+  }
+
+  void check(List<BlockedNames> lists, Dns dns, Instant now) {
+    results.expect(lists.stream().map(UnloadedLists::subject).toList());
+    for (BlockedNames list : lists) {
+      String subject = subject(list);
+      if (isLoaded(list, dns)) {
+        results.ok(subject, Message.of("dns-zone-served"));
+      } else {
+        results.failed(
+            subject,
+            Issue.warning(subject, Message.of("dns-blocklist-unloaded", list.source()), now));
+      }
+    }
+  }
+
+  private static String subject(BlockedNames list) {
+    return "bind.blocklists " + list.source();
   }
 
   private static boolean isLoaded(BlockedNames list, Dns dns) {

@@ -9,9 +9,14 @@ import community.cloudy.containers.process.Command;
 import community.cloudy.gossip.discovery.Health.State;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.serf.HostAddress;
+import community.cloudy.services.spi.BreaksSubject;
+import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.Ports;
+import community.cloudy.services.spi.Reported;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceException;
+import community.cloudy.services.spi.StopsProbe;
+import community.cloudy.services.spi.Subject;
 import community.cloudy.services.spi.TestContext;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -23,6 +28,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -459,5 +465,35 @@ final class BindFailuresIT {
         .until(() -> bed.dig("roof.cloudy.internal", "A").contains("10.9.8.7"));
     bind.reload(bed.settings("'user': 'bind', " + ONE.formatted(2)));
     answers(2);
+  }
+
+  @Test
+  @BreaksSubject(Subject.Kind.ZONE)
+  @StopsProbe(Subject.Kind.ZONE)
+  void aZoneIsOkOnlyWhileItIsSeenToBeServed() throws Exception {
+    Bind bind =
+        bed.ready("'zones': {'in.test': {}, 'out.test': {'view': 'external'}, 'kept.test': {}}");
+    for (String zone : List.of("zone in.test", "zone out.test", "zone kept.test")) {
+      await().untilAsserted(() -> assertThat(Reported.state(bind, zone)).contains(State.OK));
+    }
+
+    for (String zone : List.of("in.test in internal", "out.test in external")) {
+      List<String> words =
+          new ArrayList<>(List.of("/usr/sbin/rndc", "-k", bind.rndc().key().toString()));
+      words.addAll(
+          List.of("-s 127.0.0.1 -p %d delzone %s".formatted(bed.control, zone).split(" ")));
+      assertThat(new ProcessBuilder(words).start().waitFor()).isZero();
+    }
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(Reported.issues(bind))
+                    .map(Issue::subject)
+                    .containsExactly("zone in.test", "zone out.test"));
+    assertThat(bind.status().health().state()).isEqualTo(State.FAILING);
+
+    bind.close();
+    Reported.awaitExpiry(bed.context, bind, "zone kept.test");
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.services.bind.settings.BindSettings;
 import community.cloudy.services.spi.Issue;
+import community.cloudy.services.spi.Reported;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -89,7 +90,7 @@ final class BlocklistsIT {
     Files.writeString(ads, "<html>Sign in to this wifi</html>");
     bind.stop();
     Bind again = bed.start(settings(""));
-    await().until(() -> again.issues().toString().contains("last good version"));
+    await().until(() -> Reported.issues(again).toString().contains("last good version"));
     becomes("ads.world.test", "NXDOMAIN");
 
     int count = Integer.getInteger("blocklist.names", 5000);
@@ -102,7 +103,7 @@ final class BlocklistsIT {
         .atMost(Duration.ofSeconds(60 + count / 2000))
         .until(() -> bed.dig("n" + (count - 1) + ".world.test", "A").contains("NXDOMAIN"));
     becomes("ads.world.test", "10.1.2.3");
-    await().until(() -> again.issues().isEmpty());
+    await().until(() -> Reported.issues(again).isEmpty());
   }
 
   @Test
@@ -117,7 +118,7 @@ final class BlocklistsIT {
     await()
         .untilAsserted(
             () ->
-                assertThat(bind.issues())
+                assertThat(Reported.issues(bind))
                     .extracting(Issue::code)
                     .contains("dns-blocklist-unloaded"));
   }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.gossip.discovery.Health.State;
 import community.cloudy.services.spi.Issue;
+import community.cloudy.services.spi.Reported;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -153,15 +154,15 @@ final class SecondaryIT {
         secondary.ready(
             "'zones': {'garden.test': {'type': 'secondary', 'servers': ['127.0.0.1@%d']}}"
                 .formatted(primary.port));
-    await().atMost(Duration.ofMinutes(1)).until(() -> !bind.issues().isEmpty());
-    assertThat(bind.issues())
+    await().atMost(Duration.ofMinutes(1)).until(() -> !Reported.issues(bind).isEmpty());
+    assertThat(Reported.issues(bind))
         .singleElement()
         .asString()
         .contains("FAILING", "garden.test", "127.0.0.1@" + primary.port);
 
     primary.ready(primarySettings(1, "").replace("'records'", "'open': true, 'records'"));
 
-    await().atMost(Duration.ofMinutes(3)).until(() -> bind.issues().isEmpty());
+    await().atMost(Duration.ofMinutes(3)).until(() -> Reported.issues(bind).isEmpty());
     secondaryAnswers("www.garden.test", "10.1.2.1");
 
     Instant now = Instant.now();
@@ -197,9 +198,12 @@ final class SecondaryIT {
     assertThat(issuesAt(bind, before.plusSeconds(quietSeconds))).isEmpty();
   }
 
-  private static List<String> issuesAt(Bind bind, Instant time) {
-    SecondaryZones zones = new SecondaryZones();
+  private List<String> issuesAt(Bind bind, Instant time) {
+    SecondaryZones zones = new SecondaryZones(secondary.context);
     List.of(time, time).forEach(at -> zones.check(bind.inUse(), bind.dns(), at));
-    return zones.issues().stream().map(Issue::code).toList();
+    return zones.results().statuses().stream()
+        .flatMap(it -> it.issue().stream())
+        .map(Issue::code)
+        .toList();
   }
 }

@@ -8,6 +8,7 @@ import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Health.State;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.Ports;
+import community.cloudy.services.spi.Reported;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,7 +92,7 @@ final class WorldIT {
       await()
           .untilAsserted(
               () ->
-                  assertThat(bind.issues())
+                  assertThat(Reported.issues(bind))
                       .extracting(Issue::subject)
                       .containsExactlyInAnyOrder(
                           "zone school.valley.test", "zone lan.valley.test", "zone refused.test"));
@@ -103,7 +104,7 @@ final class WorldIT {
         await().untilAsserted(() -> assertThat(bed.dig(name, "A")).containsExactly("10.1.2.3"));
       }
       // A router refuses the names that it does not know, and that is no fault.
-      await().until(() -> bind.issues().isEmpty());
+      await().until(() -> Reported.issues(bind).isEmpty());
     }
   }
 

@@ -86,7 +86,14 @@ public record Dns(int port, TSIG key) {
 
   /** Returns the SOA record of a zone, if it is served. */
   public Optional<SOARecord> soa(Name zone) throws IOException {
-    return ask(zone, Type.SOA).getSection(Section.ANSWER).stream()
+    // With recursion, the public zone of that name would answer for one that is missing here.
+    Message query = Message.newQuery(Record.newRecord(zone, Type.SOA, DClass.IN));
+    query.getHeader().unsetFlag(Flags.RD);
+    SimpleResolver resolver = resolver();
+    resolver.setTSIGKey(key);
+    Message answer = resolver.send(query);
+    return answer.getSection(Section.ANSWER).stream()
+        .filter(any -> answer.getHeader().getFlag(Flags.AA))
         .filter(record -> record instanceof SOARecord && record.getName().equals(zone))
         .map(SOARecord.class::cast)
         .findFirst();

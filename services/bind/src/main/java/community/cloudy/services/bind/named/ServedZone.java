@@ -66,4 +66,9 @@ public record ServedZone(
     }
     return zones;
   }
+
+  /** Tells whether named has its data. */
+  public boolean isLoaded() {
+    return serial.filter(it -> it >= 0).isPresent();
+  }
 }
