@@ -3,6 +3,9 @@ package community.cloudy.services.syncthing;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import community.cloudy.services.spi.ServiceException;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -40,14 +43,50 @@ final class Stopped {
     }
     for (Map.Entry<String, View.Folder> one : view.folders().entrySet()) {
       if (isStopped(one.getValue())) {
-        String scan = "/rest/db/scan?folder=" + SyncthingApi.part(one.getKey());
-        try {
-          api.call("POST", scan, MissingNode.getInstance(), PATIENCE);
-        } catch (IOException | ServiceException e) {
-          log.debug("folder still stopped folder={} reason={}", one.getKey(), e.getMessage());
-        }
+        scan(api, one.getKey());
       }
     }
     asked = System.nanoTime();
+  }
+
+  /**
+   * Has Syncthing stop the folders whose marker is gone from this machine; by itself it calls them
+   * idle until its next scan. From any thread.
+   */
+  static void findMissing(SyncthingApi api, View view) {
+    view.folders()
+        .forEach(
+            (id, folder) -> {
+              if (!folder.paused()
+                  && !isStopped(folder)
+                  && lacks(folder, ".stfolder")
+                  && lacks(
+                      folder,
+                      api.get("/rest/config/folders/" + SyncthingApi.part(id))
+                          .path("markerName")
+                          .asText())) {
+                scan(api, id);
+              }
+            });
+  }
+
+  private static boolean lacks(View.Folder folder, String marker) {
+    try {
+      return folder.path().startsWith("/") && Files.notExists(Path.of(folder.path(), marker));
+    } catch (InvalidPathException e) {
+      return false; // The agent's locale cannot spell it.
+    }
+  }
+
+  private static void scan(SyncthingApi api, String id) {
+    try {
+      api.call(
+          "POST",
+          "/rest/db/scan?folder=" + SyncthingApi.part(id),
+          MissingNode.getInstance(),
+          PATIENCE);
+    } catch (IOException | ServiceException e) {
+      log.debug("folder still stopped folder={} reason={}", id, e.getMessage());
+    }
   }
 }

@@ -10,6 +10,7 @@ import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.ProbeResults;
 import community.cloudy.services.spi.ProcessSpec;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceException;
@@ -47,6 +48,7 @@ final class Syncthing implements ServiceInstance<SyncthingSettings> {
   private final ReceiveFirst receiveFirst;
   private final RateLimits limits;
   private final StaleDevices stale;
+  private final FolderProbes probes;
   private volatile SyncthingSettings settings;
   private volatile Workload workload;
   private volatile SyncthingApi api;
@@ -65,6 +67,7 @@ final class Syncthing implements ServiceInstance<SyncthingSettings> {
     home = new Home(context.folder().resolve("home"), context.random(), receiveFirst);
     limits = new RateLimits(context.folder().resolve("rate-limits.json"));
     stale = new StaleDevices(context.folder().resolve("last-synchronised.json"));
+    probes = new FolderProbes(context);
     configCopy = new ConfigCopy(home, context.clock());
     api = new SyncthingApi(address(settings), () -> key(settings));
     workload = workload(settings);
@@ -145,6 +148,7 @@ final class Syncthing implements ServiceInstance<SyncthingSettings> {
       configCopy.update();
     }
     stale.look(before, now, context.clock().instant());
+    probes.record(now);
     view = now;
     if (!before.equals(now)) {
       context.changed();
@@ -182,6 +186,7 @@ final class Syncthing implements ServiceInstance<SyncthingSettings> {
           saw(now);
           greet(now);
           receiveFirst.look(api, now);
+          findMissing(now);
           stopped.look(api, now);
           LostAndFound.look(api, now);
           moves.look(sharing(), now);
@@ -382,22 +387,29 @@ final class Syncthing implements ServiceInstance<SyncthingSettings> {
     Account.issue("syncthing", settings.user().filter(any -> isOwn()), context.clock().instant())
         .ifPresent(all::add);
     all.addAll(stale.issues(view, context.clock().instant()));
-    view.folders()
-        .forEach(
-            (id, folder) -> {
-              if (folder.isMissing()) {
-                all.add(
-                    Issue.failing(
-                            "folder " + id,
-                            Message.of("folder-gone", folder.label(), folder.path()),
-                            context.clock().instant())
-                        .withFix(
-                            folder.canBeFetched()
-                                ? Message.of("folder-gone-fetch", id)
-                                : Message.of("folder-gone-fix")));
-              }
-            });
     return all;
+  }
+
+  @Override
+  public List<ProbeResults> subjects() {
+    return List.of(probes.results());
+  }
+
+  @Override
+  public void probe() {
+    try {
+      findMissing(View.of(api));
+      look();
+    } catch (ServiceException e) {
+      probes.unknown(Message.from(e));
+    }
+  }
+
+  /** Somebody else's Syncthing may see other paths than the agent. */
+  private void findMissing(View now) {
+    if (isOwn()) {
+      Stopped.findMissing(api, now);
+    }
   }
 
   private static Health health(View now, Health process) {
@@ -406,7 +418,7 @@ final class Syncthing implements ServiceInstance<SyncthingSettings> {
         now.folders().values().stream()
             // A missing folder has an issue of its own.
             .filter(folder -> !folder.isMissing())
-            .filter(folder -> folder.state().equals("error") || folder.errors() > 0)
+            .filter(View.Folder::hasErrors)
             .count();
     return process.state() == Health.State.OK && broken > 0
         ? new Health(

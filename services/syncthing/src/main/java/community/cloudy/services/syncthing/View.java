@@ -56,6 +56,10 @@ record View(
       return error.startsWith("folder marker missing") || error.startsWith("folder path missing");
     }
 
+    boolean hasErrors() {
+      return state.equals("error") || errors > 0;
+    }
+
     boolean canBeFetched() {
       return isMissing() && devices.size() > 1 && !type.equals("sendonly");
     }

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.discovery.Service.Trust;
 import community.cloudy.services.spi.Issue;
+import community.cloudy.services.spi.Reported;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.TestCatalogue;
 import java.io.IOException;
@@ -288,13 +289,15 @@ final class ComingBackIT {
     barn.startAgain();
 
     assertThat(folder(barn).path("label").asText()).isEqualTo("choir");
-    assertThat(barn.syncthing().issues()).extracting(Issue::code).containsExactly("input-stale");
+    assertThat(Reported.issues(barn.syncthing()))
+        .extracting(Issue::code)
+        .containsExactly("input-stale");
 
     barn.stop();
     Files.writeString(barn.folder.resolve("home/config.xml"), "");
     Files.delete(barn.folder.resolve("home/config.xml.last-good"));
     barn.startAgain();
-    assertThat(barn.syncthing().issues())
+    assertThat(Reported.issues(barn.syncthing()))
         .extracting(Issue::code)
         .containsExactly("sync-config-lost");
   }
@@ -310,13 +313,16 @@ final class ComingBackIT {
     Files.createDirectories(data(barn, "choir"));
     assertThatThrownBy(() -> barn.folder("POST", "/scan", "choir", "{}"))
         .isInstanceOf(ServiceException.class);
-    until(() -> !barn.syncthing().issues().isEmpty());
-    assertThat(barn.syncthing().issues()).singleElement().asString().contains("choir", "--fetch");
+    until(() -> !Reported.issues(barn.syncthing()).isEmpty());
+    assertThat(Reported.issues(barn.syncthing()))
+        .singleElement()
+        .asString()
+        .contains("choir", "--fetch");
 
     barn.folder("POST", "/resume", "choir", "{'fetch': true}");
 
     awaitText(barn, "choir/song", "la");
-    until(() -> barn.syncthing().issues().isEmpty());
+    until(() -> Reported.issues(barn.syncthing()).isEmpty());
     write(barn, "choir/new", "do", yesterday);
     awaitText(attic, "choir/new", "do");
     assertThat(data(attic, "choir/song")).hasContent("la");

@@ -60,6 +60,10 @@ final class Node implements AutoCloseable {
     return node;
   }
 
+  TestContext context() {
+    return context;
+  }
+
   private void begin() {
     context = new TestContext(name, "syncthing", folder, RunMode.PROCESS, catalogue);
     syncthing = MODULE.start(settings, context);

@@ -10,8 +10,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Service.Trust;
+import community.cloudy.services.spi.BreaksSubject;
 import community.cloudy.services.spi.People.Directory;
+import community.cloudy.services.spi.Reported;
 import community.cloudy.services.spi.ServiceException;
+import community.cloudy.services.spi.StopsProbe;
+import community.cloudy.services.spi.Subject;
 import community.cloudy.services.spi.TestCatalogue;
 import community.cloudy.services.spi.render.Rights;
 import community.cloudy.services.spi.settings.Settings;
@@ -214,11 +218,11 @@ final class SyncthingIT {
     Files.move(choir, away);
     assertThatThrownBy(() -> roof.folder("POST", "/scan", "Choir", "{}"))
         .isInstanceOf(ServiceException.class);
-    await60(() -> roof.syncthing().issues().toString().contains("Choir"));
+    await60(() -> Reported.issues(roof.syncthing()).toString().contains("Choir"));
 
     Files.move(away, choir);
 
-    await60(() -> roof.syncthing().issues().isEmpty());
+    await60(() -> Reported.issues(roof.syncthing()).isEmpty());
     roof.folder("DELETE", "", "Choir", "{}");
   }
 
@@ -467,7 +471,9 @@ final class SyncthingIT {
   private static List<String> issuesAfter(Node node, int days) {
     node.ahead(Duration.ofDays(days));
     node.syncthing().look();
-    return node.syncthing().issues().stream().map(issue -> issue.evidence().toString()).toList();
+    return Reported.issues(node.syncthing()).stream()
+        .map(issue -> issue.evidence().toString())
+        .toList();
   }
 
   @Test
@@ -614,6 +620,30 @@ final class SyncthingIT {
       assertThat(desk.get("/folders").toString()).doesNotContain(mirror.device());
       assertThat(original).hasContent("original");
       assertThat(replica).hasContent("changed");
+    }
+  }
+
+  @Test
+  @BreaksSubject(Subject.Kind.FOLDER)
+  @StopsProbe(Subject.Kind.FOLDER)
+  void aFolderIsOkOnlyWhileItIsSeenToRun() throws Exception {
+    try (Node shed = own("shed", "")) {
+      Syncthing sync = shed.syncthing();
+      shed.post("/folders", "{'folder': 'kept'}");
+      shed.post("/folders", "{'folder': 'lost'}");
+      await60(
+          () -> sync.look().folders().values().stream().allMatch(it -> it.state().equals("idle")));
+      assertThat(Reported.state(sync, "folder lost")).contains(Health.State.OK);
+
+      Files.move(shed.folder.resolve("data/lost/.stfolder"), shed.folder.resolve("marker"));
+      sync.probe();
+
+      await60(() -> Reported.issues(sync).stream().anyMatch(it -> it.code().equals("folder-gone")));
+      shed.folder("POST", "/pause", "lost", "{}");
+      await60(() -> Reported.state(sync, "folder lost").isEmpty());
+
+      sync.close();
+      Reported.awaitExpiry(shed.context(), sync, "folder kept");
     }
   }
 }
