@@ -32,6 +32,7 @@ final class Carried implements Run {
   private final Waits waits;
   private boolean woken;
   private volatile boolean over;
+  private volatile boolean listening;
   private volatile View view;
 
   /** What is done for a channel. */
@@ -88,6 +89,7 @@ final class Carried implements Run {
   }
 
   private void failed(RuntimeException why) {
+    listening = false;
     Duration wait = waits.next();
     String reason = String.valueOf(why.getMessage());
     if (why instanceof ServiceException) {
@@ -106,6 +108,7 @@ final class Carried implements Run {
 
   /** Says how it is. */
   void show(State state, String evidence, int kbit, long bytes) {
+    listening &= state == State.WAITING;
     View before = view;
     view = new View(state, evidence, kbit, bytes, before.since(), before.restarts());
     if (state == State.FLOWING) {
@@ -119,7 +122,13 @@ final class Carried implements Run {
   /** Says that nothing has come from an encoder, for which it goes on listening. */
   void listens(Source source) {
     String evidence = Message.of("listens-for-encoder", source.shown()).toString();
+    listening = true;
     show(State.WAITING, evidence, 0, view.bytes());
+  }
+
+  @Override
+  public boolean isListening() {
+    return listening;
   }
 
   /** Ends it until somebody stops it and asks anew. */

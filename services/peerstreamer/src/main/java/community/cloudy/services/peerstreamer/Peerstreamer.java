@@ -9,6 +9,7 @@ import community.cloudy.services.peerstreamer.Channel.Peer;
 import community.cloudy.services.peerstreamer.Channel.Ports;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.ProbeResults;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
@@ -31,7 +32,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Live video at work. What changes channels does it under this object's lock. */
 final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
@@ -44,6 +44,7 @@ final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
   private final ChannelFile file;
   private final Listing listing;
   private final Mesh mesh;
+  private final ChannelProbes probes;
   private final Recordings recordings;
   private final Cinema cinema;
   private final SortedMap<String, Held> held = new ConcurrentSkipListMap<>();
@@ -55,12 +56,20 @@ final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
   private volatile Optional<Workload> external = Optional.empty();
 
   /** A channel and what is done for it. */
-  record Held(Channel channel, Run run) {}
+  record Held(Channel channel, Run run) {
+    /** An encoder that connects comes and goes; a stream that was sent by UDP should not end. */
+    boolean awaitsEncoder() {
+      return run.isListening()
+          && (run.view().bytes() == 0
+              || channel.source().filter(Source::takesConnection).isPresent());
+    }
+  }
 
   Peerstreamer(PeerstreamerSettings settings, ModuleContext context) {
     this.context = context;
     this.settings = settings;
     file = new ChannelFile(context.folder().resolve("channels.json"));
+    probes = new ChannelProbes(context);
     listing = new Listing(context.catalogue());
     FilmLinks links = new FilmLinks(context.folder().resolve("links"), media(), context.random());
     mesh = new Mesh(context, this::tools, listing, links);
@@ -146,6 +155,7 @@ final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
         stop(one.channel().id());
       }
     }
+    probe();
     return held.isEmpty();
   }
 
@@ -168,10 +178,17 @@ final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
   @Override
   public List<Issue> issues() {
     Instant now = context.clock().instant();
-    return Stream.concat(
-            Account.issue("peerstreamer", settings.user(), now).stream(),
-            report().issues(now).stream())
-        .toList();
+    return Account.issue("peerstreamer", settings.user(), now).stream().toList();
+  }
+
+  @Override
+  public List<ProbeResults> subjects() {
+    return List.of(probes.results());
+  }
+
+  @Override
+  public void probe() {
+    probes.check(channels(), context.clock().instant());
   }
 
   Recordings recordings() {
@@ -350,7 +367,7 @@ final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
 
   @Override
   public boolean isIdle() {
-    return held.isEmpty() && external.isEmpty();
+    return held.values().stream().allMatch(Held::awaitsEncoder) && external.isEmpty();
   }
 
   @Override

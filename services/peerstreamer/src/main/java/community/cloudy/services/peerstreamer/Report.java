@@ -5,11 +5,9 @@ import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.services.peerstreamer.Peerstreamer.Held;
-import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.Status;
 import community.cloudy.services.spi.Workload;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,28 +46,6 @@ record Report(List<Held> channels, Tools tools, Optional<Workload> external, lon
       all.put("channel_" + one.channel().id(), one.run().view().evidence());
     }
     return new Status(health(), endpoints, services, all, metrics());
-  }
-
-  /** Returns a warning for each source that gives nothing, which others that flow would hide. */
-  List<Issue> issues(Instant now) {
-    return channels.stream()
-        .filter(one -> one.channel().kind() == Channel.Kind.SOURCE && one.run().camera().isEmpty())
-        .filter(one -> isDown(one.run().view()))
-        .map(
-            one ->
-                Issue.warning(
-                    "service " + one.channel().id(),
-                    Message.of(
-                        "channel-source-down",
-                        one.channel().id(),
-                        Message.uncoded(one.run().view().evidence())),
-                    now))
-        .toList();
-  }
-
-  private static boolean isDown(Run.View view) {
-    return view.state() != Run.State.FLOWING
-        && (view.state() != Run.State.STARTING || view.restarts() > 0);
   }
 
   /** Returns what is missing and how to get it. */
@@ -119,7 +95,9 @@ record Report(List<Held> channels, Tools tools, Optional<Workload> external, lon
       return new Health(
           Health.State.OK, Message.of("channels-carry", flowing(views), views.size(), kbit));
     }
-    boolean starting = views.stream().anyMatch(view -> view.state() == Run.State.STARTING);
+    boolean starting =
+        views.stream().anyMatch(view -> view.state() == Run.State.STARTING)
+            || channels.stream().allMatch(Held::awaitsEncoder);
     return new Health(
         starting ? Health.State.UNKNOWN : Health.State.FAILING,
         Message.of("no-channel-carries-anything", Message.uncoded(views.get(0).evidence())));

@@ -40,6 +40,11 @@ interface Run {
   /** Returns how it is; cheap. */
   View view();
 
+  /** Tells whether it waits for an encoder to send, and nothing has failed. */
+  default boolean isListening() {
+    return false;
+  }
+
   /** Looks, and does what is to be done next; takes at most some seconds. */
   void tick(Instant now);
 

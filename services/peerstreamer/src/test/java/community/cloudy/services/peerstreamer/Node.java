@@ -54,6 +54,10 @@ final class Node implements AutoCloseable {
     return Settings.bind(PeerstreamerSettings.class, JSON.readTree(json));
   }
 
+  TestContext context() {
+    return context;
+  }
+
   private void begin() {
     catalogue.address(name, InetAddress.getLoopbackAddress());
     context = new TestContext(name, "peerstreamer", folder, mode, catalogue);

@@ -9,10 +9,15 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import community.cloudy.containers.process.Command;
+import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.services.peerstreamer.segments.Playlist;
+import community.cloudy.services.spi.BreaksSubject;
+import community.cloudy.services.spi.Reported;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceException;
+import community.cloudy.services.spi.StopsProbe;
+import community.cloudy.services.spi.Subject;
 import community.cloudy.services.spi.TestCatalogue;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -28,6 +33,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -116,6 +122,22 @@ final class SegmentsIT {
     List<Service> all = new ArrayList<>();
     nodes.forEach(node -> all.addAll(node.announced()));
     catalogue.set(all);
+  }
+
+  private static void awaitSubject(Node node, Optional<Health.State> state) {
+    await().until(() -> Reported.state(node.peerstreamer(), "channel garden"), state::equals);
+  }
+
+  @Test
+  @StopsProbe(Subject.Kind.CHANNEL)
+  void aChannelWhoseThreadHasEndedDoesNotStayOk() throws Exception {
+    publish("garden", film());
+    attic.awaitState("garden", "flowing");
+    awaitSubject(attic, Optional.of(Health.State.OK));
+
+    attic.peerstreamer().channel("garden").run().close();
+
+    Reported.awaitExpiry(attic.context(), attic.peerstreamer(), "channel garden");
   }
 
   private static void awaitEvidence(Node node, String words) {
@@ -213,6 +235,7 @@ final class SegmentsIT {
   }
 
   @Test
+  @BreaksSubject(Subject.Kind.CHANNEL)
   void playersWaitForASenderThatIsAway() throws Exception {
     Path film = film();
     Node cellar = node("cellar", "15s"); // ffmpeg alone takes five to know a stream.
@@ -221,8 +244,10 @@ final class SegmentsIT {
     try {
       cellar.post("/publish", "{'channel': 'garden', 'source': '%s'}".formatted(place));
       cellar.awaitState("garden", "flowing");
+      awaitSubject(cellar, Optional.of(Health.State.OK));
       sender.destroyForcibly();
       cellar.awaitState("garden", "waiting");
+      awaitSubject(cellar, Optional.of(Health.State.FAILING));
       List<Playlist.Entry> before = new Hls(cellar.channel("garden")).entries();
       assertThat(before).isNotEmpty();
       assertThat(cellar.hls("garden", "index.m3u8").content()).isNotEmpty();
@@ -383,6 +408,9 @@ final class SegmentsIT {
     attic.post("/publish", "{'channel': 'garden', 'source': '%s'}".formatted(place));
 
     awaitEvidence(attic, "Listens at " + place);
+    awaitSubject(attic, Optional.empty());
+    assertThat(attic.peerstreamer().isIdle()).isTrue();
+    assertThat(attic.peerstreamer().status().health().state()).isEqualTo(Health.State.UNKNOWN);
 
     assertThat(attic.get("garden").path("restarts").asInt()).isZero();
     await().until(() -> UdpPorts.isOpen(PORTS + 98));
