@@ -54,11 +54,7 @@ record SiteRoutes(
                 urls.add("https://" + name);
               }
             });
-    InetAddress address =
-        settings.listen().stream()
-            .filter(it -> !it.isAnyLocalAddress())
-            .findFirst()
-            .orElse(InetAddress.getLoopbackAddress());
+    InetAddress address = proxyAddress(settings);
     return new FrontDoor.Route(
         List.copyOf(urls),
         Optional.of(new InetSocketAddress(address, door.httpsPort()))
@@ -96,5 +92,13 @@ record SiteRoutes(
 
   private String origin(Door.Base base, String label) {
     return base.url(label, made.door().httpPort(), made.door().httpsPort()).replaceFirst("/$", "");
+  }
+
+  /** Returns where this node reaches its reverse proxy. */
+  static InetAddress proxyAddress(WebSettings settings) {
+    return settings.listen().stream()
+        .filter(it -> !it.isAnyLocalAddress())
+        .findFirst()
+        .orElse(InetAddress.getLoopbackAddress());
   }
 }

@@ -25,6 +25,7 @@ final class Upkeep {
   private final Doorkeeper doorkeeper;
   private final PublicCertificate acme;
   private final AtomicBoolean dirty;
+  private final SiteProbes sites;
   private volatile boolean isCrowded;
   private volatile SortedMap<String, Message> alerts = new TreeMap<>();
   private int ticks;
@@ -48,6 +49,11 @@ final class Upkeep {
     this.doorkeeper = doorkeeper;
     this.acme = acme;
     this.dirty = dirty;
+    sites = new SiteProbes(context, web, doorkeeper.healthPass());
+  }
+
+  SiteProbes sites() {
+    return sites;
   }
 
   void start() {
@@ -78,6 +84,7 @@ final class Upkeep {
     boolean isNews = dirty.getAndSet(false);
     if (isNews || isMinute || plan.isOther()) {
       applied.follow(isMinute);
+      sites.checkSoon(isMinute);
     }
   }
 
@@ -93,6 +100,7 @@ final class Upkeep {
 
   void stop() {
     timer.close();
+    sites.close();
     listening.close();
     network.close();
   }

@@ -9,6 +9,7 @@ import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.Labels;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.People;
+import community.cloudy.services.spi.ProbeResults;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
@@ -199,7 +200,7 @@ public final class WebInstance
     return canShare(applied.made().door(), port);
   }
 
-  private boolean works() {
+  boolean works() {
     return workload.state().health().state() == Health.State.OK;
   }
 
@@ -409,6 +410,16 @@ public final class WebInstance
             sites.refusedForms(doorkeeper.refusedForms(), applied.settings().home().nullOrigin()))
         .flatMap(it -> it)
         .toList();
+  }
+
+  @Override
+  public List<ProbeResults> subjects() {
+    return List.of(upkeep.sites().results());
+  }
+
+  @Override
+  public void probe() {
+    upkeep.sites().check(true);
   }
 
   SiteAccess access() {

@@ -14,9 +14,13 @@ import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.Service.Trust;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
+import community.cloudy.services.spi.BreaksSubject;
 import community.cloudy.services.spi.Ports;
+import community.cloudy.services.spi.Reported;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceException;
+import community.cloudy.services.spi.StopsProbe;
+import community.cloudy.services.spi.Subject;
 import community.cloudy.services.spi.TestCatalogue;
 import community.cloudy.services.web.certificates.CommunityRoot;
 import community.cloudy.services.web.certificates.NodeChain;
@@ -504,6 +508,33 @@ final class WebIT {
       assertThat(visit.once(visit.url("blog", "/"), "-d", "a=b"))
           .contains(" 503", "does not answer");
       assertThat(visit.once(visit.url("unknown", "/"))).contains(" 307");
+    }
+  }
+
+  @Test
+  @BreaksSubject(Subject.Kind.SITE)
+  @StopsProbe(Subject.Kind.SITE)
+  void anAnnouncedSiteIsOkOnlyWhileVisitorsGetIt() throws Exception {
+    try (Bed bed = bed("attic")) {
+      bed.catalogue.set(
+          List.of(bed.announced("shop", "web-app", "/start"), bed.announcedApart("barn", "blog")));
+      WebInstance web = bed.start("");
+      web.probe();
+      assertThat(Reported.state(web, "site shop")).contains(Health.State.OK);
+
+      bed.app.stop(0);
+      web.reload(bed.settings("'allow': {'barn': {}}"));
+      web.probe();
+      web.probe();
+      assertThat(Reported.issues(web))
+          .map(it -> it.subject() + " " + it.code())
+          .containsExactly("site barn site-unreachable", "site shop site-status");
+
+      web.reload(bed.settings(""));
+      web.probe();
+      assertThat(Reported.state(web, "site barn")).contains(Health.State.OK);
+      web.stop();
+      Reported.awaitExpiry(bed.context, web, "site barn");
     }
   }
 }
