@@ -21,6 +21,7 @@ import community.cloudy.services.graphs.store.Store;
 import community.cloudy.services.graphs.view.Views;
 import community.cloudy.services.graphs.watch.SourceState;
 import community.cloudy.services.graphs.watch.Watch;
+import community.cloudy.services.spi.Heartbeat;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.ServiceException;
@@ -66,6 +67,7 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
   private Future<?> lookUps = CompletableFuture.completedFuture(null);
   private volatile GraphsSettings settings;
   private volatile Store store;
+  private volatile Heartbeat heartbeat;
   private volatile Keeping keeping;
   private final Habits habits = new Habits(this::store);
   private final Availability availability = new Availability();
@@ -76,6 +78,7 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
   Graphs(GraphsSettings settings, ModuleContext context) {
     this.context = context;
     this.settings = settings;
+    heartbeat = new Heartbeat(context, settings.interval());
     store = opened(settings);
     watch =
         new Watch(
@@ -184,6 +187,9 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
 
   private void read() {
     try {
+      if (isIdle()) {
+        heartbeat.beat();
+      }
       Inventory listed = watch.listed();
       SortedMap<String, String> facts = status().facts();
       watch.refresh();
@@ -196,6 +202,7 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
   }
 
   private void kept() {
+    heartbeat.beat();
     context.changed();
     judging.soon();
   }
@@ -247,6 +254,7 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
     poller.reload(wanted.snmp(), wanted.credentials(), wanted.interval());
     pinger.reload(wanted.ping(), wanted.interval());
     settings = wanted;
+    heartbeat = new Heartbeat(context, wanted.interval());
     reading.execute(this::read);
     resolveEachCycle();
   }
@@ -281,6 +289,10 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
 
   @Override
   public Status status() {
+    return heartbeat.expire(lastStatus());
+  }
+
+  private Status lastStatus() {
     int devices = watch.listed().devices().size();
     TreeMap<String, String> facts = new TreeMap<>();
     for (SourceState source : watch.sources()) {

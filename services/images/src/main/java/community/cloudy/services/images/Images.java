@@ -5,6 +5,9 @@ import community.cloudy.gossip.discovery.Announcement.Offer;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
+import community.cloudy.gossip.discovery.health.Check;
+import community.cloudy.gossip.discovery.health.Probe;
+import community.cloudy.gossip.discovery.health.Target;
 import community.cloudy.services.images.door.EngineDoor;
 import community.cloudy.services.images.door.LibraryDoor;
 import community.cloudy.services.images.door.NeighbourDoor;
@@ -17,10 +20,13 @@ import community.cloudy.services.images.store.Ledger;
 import community.cloudy.services.images.store.Ledger.Month;
 import community.cloudy.services.images.store.Tags;
 import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.ProbeResults;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.ServiceInstance;
 import community.cloudy.services.spi.Status;
+import community.cloudy.services.spi.Subject;
+import community.cloudy.services.spi.SubjectStatus;
 import community.cloudy.services.spi.peer.Peer;
 import community.cloudy.services.spi.peer.Peers;
 import community.cloudy.services.spi.settings.Size;
@@ -46,9 +52,11 @@ final class Images implements ServiceInstance<ImagesSettings> {
 
   private static final Duration UPKEEP = Duration.ofMinutes(1);
   private static final Path APT_CACHER = Path.of("/etc/apt-cacher-ng/acng.conf");
+  private static final String ID = "images";
   private static final int STREAMS = 32;
 
   private final ModuleContext context;
+  private final ProbeResults mirror;
   private final BlobStore store;
   private final Ledger ledger;
   private final Neighbours neighbours;
@@ -102,7 +110,10 @@ final class Images implements ServiceInstance<ImagesSettings> {
             STREAMS,
             Optional.empty());
     packages = new Packages(context, APT_CACHER);
+    mirror = context.probeResults(Subject.Kind.MODULE, UPKEEP, 1);
+    mirror.expect(List.of(ID));
     open();
+    probe();
     source = context.images(near);
     upkeep = context.every(UPKEEP, this::keepUp);
   }
@@ -139,8 +150,27 @@ final class Images implements ServiceInstance<ImagesSettings> {
         settings.share() ? List.of(new InetSocketAddress(settings.port())) : List.of());
   }
 
+  /** Asks the mirror as Docker does. */
+  @Override
+  public void probe() {
+    int port = settings.enginePort();
+    Health seen =
+        new Probe(context.random())
+            .probe(
+                new Check.Http(false, "/v2/"),
+                new Target("127.0.0.1", port),
+                Duration.ofSeconds(5));
+    if (seen.state() == Health.State.OK) {
+      mirror.ok(ID, Message.of("images-mirror-answers", Message.of("part-images-port", port)));
+    } else {
+      // Long downloads may have taken all of its threads.
+      mirror.unknown(ID, seen.message());
+    }
+  }
+
   private void keepUp() {
     open();
+    probe();
     ledger.write();
     Optional<ServiceSpec> found = settings.packages() ? packages.look() : Optional.empty();
     if (!found.equals(aptCacher)) {
@@ -223,8 +253,9 @@ final class Images implements ServiceInstance<ImagesSettings> {
     if (!engineDoor.problem().isEmpty()) {
       return new Health(Health.State.FAILING, Message.of("images-port-unusable", port));
     }
+    SubjectStatus seen = mirror.status(ID).orElseThrow();
     return neighbourDoor.problem().isEmpty()
-        ? new Health(Health.State.OK, Message.of("images-mirror-answers", port))
+        ? new Health(seen.state(), seen.evidence())
         : new Health(Health.State.FAILING, Message.uncoded(neighbourDoor.problem()));
   }
 

@@ -1,10 +1,12 @@
 package community.cloudy.services.images;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import community.cloudy.containers.engine.ImageReference;
 import community.cloudy.containers.engine.ImageSource.Near;
+import community.cloudy.gossip.discovery.Health;
 import community.cloudy.services.images.Village.Node;
 import community.cloudy.services.images.store.Digest;
 import java.io.IOException;
@@ -215,5 +217,18 @@ final class ImagesTest {
 
       assertThat(attic.taken()).isZero();
     }
+  }
+
+  @Test
+  void aMirrorThatDoesNotAnswerIsNotOk() throws IOException {
+    Images images = village.add("attic").images();
+    await().until(() -> images.status().health().state() == Health.State.OK);
+    images.close();
+    await()
+        .until(
+            () -> {
+              images.probe();
+              return images.status().health().state() != Health.State.OK;
+            });
   }
 }

@@ -8,6 +8,7 @@ import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.services.spi.Heartbeat;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.Seal;
@@ -49,6 +50,7 @@ final class StandIn implements ServiceInstance<StandInSettings>, Mover, Agreemen
   private static final int MOST_ASKED = 10;
 
   private final ModuleContext context;
+  private final Heartbeat heartbeat;
   private final Seal seal;
   private final Client client;
   private final Seats seats;
@@ -71,6 +73,7 @@ final class StandIn implements ServiceInstance<StandInSettings>, Mover, Agreemen
   /** Looks at nothing before {@link #begin}. */
   StandIn(StandInSettings settings, ModuleContext context) {
     this.context = context;
+    heartbeat = new Heartbeat(context, Seat.LOOK);
     seal = Seal.in(context.folder());
     client = new Client(context, seal);
     seats = new Seats(context, client, this::hasNews);
@@ -123,6 +126,9 @@ final class StandIn implements ServiceInstance<StandInSettings>, Mover, Agreemen
     }
     synchronized (listener) {
       open(lodging.port());
+    }
+    if (listener.problem().isEmpty()) {
+      heartbeat.beat();
     }
   }
 
@@ -320,7 +326,7 @@ final class StandIn implements ServiceInstance<StandInSettings>, Mover, Agreemen
 
   @Override
   public Status status() {
-    return status;
+    return heartbeat.expire(status);
   }
 
   @Override

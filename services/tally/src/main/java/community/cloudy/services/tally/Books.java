@@ -7,6 +7,7 @@ import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.services.spi.Heartbeat;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
@@ -58,6 +59,7 @@ final class Books implements ServiceInstance<TallySettings> {
   private static final Logger log = LoggerFactory.getLogger(Books.class);
 
   private final ModuleContext context;
+  private final Heartbeat heartbeat;
   private final Counts counts;
   private final Members members;
   private final Shelf shelf;
@@ -86,6 +88,7 @@ final class Books implements ServiceInstance<TallySettings> {
   /** Looks at nothing before {@link #begin}. */
   Books(TallySettings settings, ModuleContext context) {
     this.context = context;
+    heartbeat = new Heartbeat(context, LOOK);
     this.settings = settings;
     counts = new Counts(context.node(), context.folder());
     members = new Members(context.node(), context.folder());
@@ -131,6 +134,7 @@ final class Books implements ServiceInstance<TallySettings> {
       unwritten = Message.of("tally-unwritten", e);
     }
     looks++;
+    heartbeat.beat();
     refresh();
   }
 
@@ -300,7 +304,7 @@ final class Books implements ServiceInstance<TallySettings> {
 
   @Override
   public Status status() {
-    return status;
+    return heartbeat.expire(status);
   }
 
   @Override

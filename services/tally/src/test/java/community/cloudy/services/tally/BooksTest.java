@@ -14,6 +14,7 @@ import community.cloudy.services.tally.Sums.TallyLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Optional;
@@ -200,5 +201,13 @@ final class BooksTest {
     assertThatThrownBy(() -> barn.lines("mill", Optional.empty())).hasMessageContaining("no node");
     assertThatThrownBy(() -> barn.reload(new TallySettings(taken))).hasMessageContaining("port");
     assertThat(barn.status().health().state()).isEqualTo(Health.State.OK);
+  }
+
+  @Test
+  void aModuleWhoseWorkHasStoppedDoesNotStayOk() {
+    village.context("attic").ageResults(Duration.ofHours(1));
+    assertThat(village.at("attic").status().health().state()).isEqualTo(Health.State.UNKNOWN);
+    village.look(1);
+    assertThat(village.at("attic").status().health().state()).isEqualTo(Health.State.OK);
   }
 }

@@ -6,6 +6,7 @@ import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.services.spi.Heartbeat;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.Seal;
@@ -44,6 +45,7 @@ final class Watch implements ServiceInstance<WatchSettings>, AgreementHandler {
   private static final Logger log = LoggerFactory.getLogger(Watch.class);
 
   private final ModuleContext context;
+  private final Heartbeat heartbeat;
   private final Seal seal;
   private final Agreements agreements;
   private final OwnRequests own;
@@ -78,6 +80,7 @@ final class Watch implements ServiceInstance<WatchSettings>, AgreementHandler {
   /** Looks at nothing before {@link #begin}. */
   Watch(WatchSettings settings, ModuleContext context, Routes.Tracer tracer) {
     this.context = context;
+    heartbeat = new Heartbeat(context, Vigil.LOOK);
     this.settings = settings;
     requests = new Requests(settings, context);
     seal = Seal.in(context.folder());
@@ -139,6 +142,7 @@ final class Watch implements ServiceInstance<WatchSettings>, AgreementHandler {
     vigil.look(services);
     refresh();
     followEverybody();
+    heartbeat.beat();
   }
 
   private boolean mayWatch(Request request) {
@@ -335,7 +339,7 @@ final class Watch implements ServiceInstance<WatchSettings>, AgreementHandler {
 
   @Override
   public Status status() {
-    return status;
+    return heartbeat.expire(status);
   }
 
   @Override
