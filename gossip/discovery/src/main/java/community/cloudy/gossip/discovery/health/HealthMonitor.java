@@ -1,6 +1,7 @@
 package community.cloudy.gossip.discovery.health;
 
 import community.cloudy.base.Message;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Health.State;
 import community.cloudy.gossip.serf.DaemonThreads;
@@ -28,8 +29,8 @@ import org.slf4j.LoggerFactory;
  * Keeps checking this node's services.
  *
  * <p>All methods and the listener are called on the scheduler's thread, which owns all state; the
- * probes themselves block, on at most four threads that end when idle. A service is never probed
- * twice at once: when there are more checks than the threads can do, all get slower.
+ * probes themselves block, on at most four borrowed threads. A service is never probed twice at
+ * once: when there are more checks than the threads can do, all get slower.
  */
 public final class HealthMonitor implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(HealthMonitor.class);
@@ -65,7 +66,7 @@ public final class HealthMonitor implements AutoCloseable {
    */
   public HealthMonitor(
       Scheduler scheduler, RandomGenerator random, Prober prober, Listener listener) {
-    this(scheduler, random, prober, listener, threads("probe"));
+    this(scheduler, random, prober, listener, TaskQueue.parallel("probe", THREADS));
   }
 
   HealthMonitor(
@@ -145,7 +146,7 @@ public final class HealthMonitor implements AutoCloseable {
   public void close() {
     watches.values().forEach(Watch::cancel);
     watches.clear();
-    if (pool instanceof ThreadPoolExecutor threads) {
+    if (pool instanceof TaskQueue threads) {
       threads.shutdown();
     }
   }
