@@ -75,6 +75,7 @@ record HostContext(
    * @param keys the node's own, which sign what modules say
    * @param archives the node's backups
    * @param changed tells the host that the module of this id has changed
+   * @param measured tells only its pages
    * @param dashboard where it answers on this machine
    * @param publicPage the same of that, while somebody else has its port
    */
@@ -98,6 +99,7 @@ record HostContext(
       Peers peers,
       Agreements agreements,
       Consumer<String> changed,
+      Consumer<String> measured,
       DashboardWay dashboard,
       Supplier<Optional<ServiceEndpoint>> publicPage,
       Function<Class<?>, Optional<?>> running,
@@ -322,5 +324,10 @@ record HostContext(
   @Override
   public void changed() {
     shared.changed().accept(id);
+  }
+
+  @Override
+  public void measured() {
+    shared.measured().accept(id);
   }
 }

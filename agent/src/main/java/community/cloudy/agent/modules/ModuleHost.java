@@ -184,6 +184,7 @@ public final class ModuleHost implements AutoCloseable {
             host.peers,
             host.agreements,
             host::changed,
+            host.rests::changed,
             host.dashboard,
             () -> host.publicPage.get(),
             host::atWork,

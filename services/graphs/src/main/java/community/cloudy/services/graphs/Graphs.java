@@ -203,7 +203,7 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
 
   private void kept() {
     heartbeat.beat();
-    context.changed();
+    context.measured();
     judging.soon();
   }
 

@@ -264,6 +264,14 @@ public interface ModuleContext {
    */
   void changed();
 
+  /**
+   * As {@link #changed}, for periodic measurements: pages read them again, but an idle node stays
+   * idle.
+   */
+  default void measured() {
+    changed();
+  }
+
   /** Something that can be ended; returns once it will not run again. */
   interface Cancellable extends AutoCloseable {
     @Override

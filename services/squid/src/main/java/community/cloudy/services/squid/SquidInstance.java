@@ -267,7 +267,7 @@ public final class SquidInstance implements ServiceInstance<SquidSettings> {
     countNow();
     if (!told.equals(accessLog.all())) {
       told = accessLog.all();
-      context.changed();
+      context.measured();
     }
     try {
       Path file = folders.work().resolve("access.log");
