@@ -2,9 +2,11 @@ package community.cloudy.services.peerstreamer;
 
 import community.cloudy.base.Message;
 import community.cloudy.services.peerstreamer.Peerstreamer.Held;
+import community.cloudy.services.spi.Heartbeat;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.ProbeResults;
+import community.cloudy.services.spi.Status;
 import community.cloudy.services.spi.Subject;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,12 +17,16 @@ import java.util.Objects;
 
 /** Judges each channel that should carry video now. Thread-safe. */
 final class ChannelProbes {
+  private static final Duration PERIOD = Duration.ofSeconds(30);
+
   private final ProbeResults results;
+  private final Heartbeat heartbeat;
   private final Map<String, Long> counted = new HashMap<>();
 
   ChannelProbes(ModuleContext context) {
     // The pause of an idle node; a segment, too, may take many seconds.
-    results = context.probeResults(Subject.Kind.CHANNEL, Duration.ofSeconds(30), 1);
+    results = context.probeResults(Subject.Kind.CHANNEL, PERIOD, 1);
+    heartbeat = new Heartbeat(context, PERIOD);
   }
 
   ProbeResults results() {
@@ -39,6 +45,14 @@ final class ChannelProbes {
     results.expect(ids);
     counted.keySet().retainAll(ids);
     active.forEach(it -> check(it, now));
+    if (counted.isEmpty()) {
+      heartbeat.beat();
+    }
+  }
+
+  /** Returns the module's status, as unknown if it rests on channels whose bytes do not grow. */
+  Status expire(Status status) {
+    return heartbeat.expire(status);
   }
 
   private void check(Held one, Instant now) {
@@ -50,6 +64,7 @@ final class ChannelProbes {
       if (!Objects.equals(counted.put(id, view.bytes()), view.bytes())
           || one.run() instanceof Attached) {
         results.ok(id, evidence);
+        heartbeat.beat();
       }
       return;
     }

@@ -362,7 +362,7 @@ final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
   public Status status() {
     SortedMap<String, String> facts = new TreeMap<>();
     recordings.troubles().forEach((channel, why) -> facts.put("recording_" + channel, why));
-    return report().status(facts);
+    return probes.expire(report().status(facts));
   }
 
   @Override

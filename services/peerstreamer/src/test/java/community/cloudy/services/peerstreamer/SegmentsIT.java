@@ -138,6 +138,7 @@ final class SegmentsIT {
     attic.peerstreamer().channel("garden").run().close();
 
     Reported.awaitExpiry(attic.context(), attic.peerstreamer(), "channel garden");
+    assertThat(attic.peerstreamer().status().health().state()).isEqualTo(Health.State.UNKNOWN);
   }
 
   private static void awaitEvidence(Node node, String words) {
