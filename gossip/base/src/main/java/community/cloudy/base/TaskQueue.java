@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * <p>It behaves as a {@link ScheduledThreadPoolExecutor}, except that {@link #shutdown} cancels all
  * that is not due yet.
  */
-public final class TaskQueue extends AbstractExecutorService implements ScheduledExecutorService {
+public final class TaskQueue extends AbstractExecutorService
+    implements ScheduledExecutorService, AutoCloseable {
   private static final String IDLE = "worker";
   private static final ScheduledThreadPoolExecutor TIMER = timer();
 
@@ -199,6 +200,20 @@ public final class TaskQueue extends AbstractExecutorService implements Schedule
     abandon();
     threads.forEach(Thread::interrupt);
     return dropped;
+  }
+
+  /**
+   * Interrupts and waits, as {@link Workers#close(ExecutorService)} does. On Java 19 and later this
+   * overrides the executor's own method, which does not interrupt and waits without a limit.
+   */
+  @Override
+  public void close() {
+    Workers.close(this);
+  }
+
+  @Override
+  public String toString() {
+    return name;
   }
 
   @Override

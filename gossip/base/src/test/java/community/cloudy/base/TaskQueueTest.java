@@ -5,11 +5,15 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -92,5 +96,66 @@ final class TaskQueueTest {
     Future<Boolean> first = two.submit(() -> mayEnd.await(1, DAYS));
     two.execute(mayEnd::countDown);
     assertThat(first.get()).isTrue();
+  }
+
+  /** Blocks a worker in a way that an interrupt does not end. */
+  private Semaphore stick(ExecutorService workers) {
+    Semaphore stuck = new Semaphore(0);
+    Semaphore running = new Semaphore(0);
+    workers.execute(
+        () -> {
+          running.release();
+          stuck.acquireUninterruptibly();
+        });
+    running.acquireUninterruptibly();
+    return stuck;
+  }
+
+  @Test
+  void closeInterruptsAndWaitsAlsoForAnInterruptedCaller() throws Exception {
+    Future<Boolean> blocked = block();
+    Thread.currentThread().interrupt();
+
+    Workers.close(queue, () -> {}, Duration.ofDays(1));
+
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(queue.isTerminated()).isTrue();
+    assertThatThrownBy(blocked::get).hasCauseInstanceOf(InterruptedException.class);
+  }
+
+  @Test
+  void closeUnblocksBeforeItWaitsAndCancelsWhatHasNotBegun() {
+    ExecutorService plain = Executors.newSingleThreadExecutor();
+    Semaphore stuck = stick(plain);
+    Future<?> waiting = plain.submit(() -> {});
+
+    Workers.close(plain, stuck::release, Duration.ofDays(1));
+
+    assertThat(plain.isTerminated()).isTrue();
+    assertThat(waiting.isCancelled()).isTrue();
+  }
+
+  @Test
+  void aTaskThatClosesItsOwnExecutorDoesNotWaitForItself() throws Exception {
+    for (ExecutorService workers : List.of(queue, Executors.newSingleThreadExecutor())) {
+      workers.submit(() -> Workers.close(workers, () -> {}, Duration.ofDays(1))).get();
+      assertThat(workers.isShutdown()).isTrue();
+    }
+  }
+
+  @Test
+  void anInnerStopKeepsTheOuterDeadlineAndALaterOneHasItsOwn() {
+    List<Long> timeouts = new ArrayList<>();
+    Runnable stop = () -> Workers.await("stuck", (timeout, unit) -> timeouts.add(timeout));
+
+    Workers.underOneDeadline(
+        Duration.ZERO,
+        () -> {
+          Workers.underOneDeadline(stop);
+          stop.run();
+        });
+    stop.run();
+
+    assertThat(timeouts).containsExactly(0L, 0L, Duration.ofSeconds(3).toNanos());
   }
 }
