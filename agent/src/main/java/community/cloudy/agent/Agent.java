@@ -48,6 +48,7 @@ import community.cloudy.agent.state.Inventory;
 import community.cloudy.agent.state.StateMonitor;
 import community.cloudy.agent.updates.Updates;
 import community.cloudy.base.Message;
+import community.cloudy.base.Workers;
 import community.cloudy.containers.apps.FrontDoor;
 import community.cloudy.containers.tenants.Tenancy;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
@@ -437,6 +438,10 @@ final class Agent implements AutoCloseable {
   /** Leaves the community, where the configuration wants that, and stops every part. */
   @Override
   public void close() {
+    Workers.underOneDeadline(this::leaveAndClose);
+  }
+
+  private void leaveAndClose() {
     MemberStatus status = community().localMember().status();
     if (status == MemberStatus.LEFT) {
       name.left();

@@ -1,7 +1,6 @@
 package community.cloudy.agent;
 
 import community.cloudy.base.TaskQueue;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -15,7 +14,7 @@ final class HeapTrim implements AutoCloseable {
 
   private final LongSupplier size;
   private final Runnable collect;
-  private final ScheduledExecutorService timer = TaskQueue.serial("heap-trim");
+  private final TaskQueue timer = TaskQueue.serial("heap-trim");
   private long lastSize;
 
   HeapTrim(LongSupplier size, Runnable collect) {
@@ -39,6 +38,6 @@ final class HeapTrim implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    timer.close();
   }
 }

@@ -1,5 +1,6 @@
 package community.cloudy.agent;
 
+import community.cloudy.base.Workers;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.slf4j.Logger;
@@ -18,6 +19,10 @@ final class Parts implements AutoCloseable {
 
   @Override
   public void close() {
+    Workers.underOneDeadline(this::closeEach);
+  }
+
+  private void closeEach() {
     while (!parts.isEmpty()) {
       AutoCloseable part = parts.pop();
       try {

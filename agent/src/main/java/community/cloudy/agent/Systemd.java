@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +21,7 @@ final class Systemd implements AutoCloseable {
 
   private final Words words;
   private final long watchdogMicros;
-  private final ScheduledExecutorService beats = TaskQueue.serial("watchdog");
+  private final TaskQueue beats = TaskQueue.serial("watchdog");
   private String lastWord = "STOPPING=1";
 
   /** Takes what systemd is told, such as {@code READY=1}. */
@@ -118,7 +117,7 @@ final class Systemd implements AutoCloseable {
   /** Says that the agent stops. */
   @Override
   public void close() {
-    beats.shutdownNow();
+    beats.close();
     say(lastWord);
   }
 }

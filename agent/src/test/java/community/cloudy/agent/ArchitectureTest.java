@@ -326,6 +326,30 @@ final class ArchitectureTest {
           .orShould()
           .resideInAnyPackage("..util..", "..common..", "..impl..", "..manager..");
 
+  /** The last three are blocked in calls that ignore an interrupt, and store nothing. */
+  @ArchTest
+  static final ArchRule whoInterruptsWorkersWaitsForThem =
+      noClasses()
+          .that()
+          .haveNameNotMatching(
+              ".*\\.(base.Workers|serf.HostResolver|discovery.Witnessing|snmp.Exporter)")
+          .should()
+          .accessTargetWhere(
+              DescribedPredicate.describe(
+                  "it is shutdownNow", access -> access.getName().equals("shutdownNow")))
+          .because("a worker could write after the stop. Use TaskQueue.close or Workers.close");
+
+  @ArchTest
+  static final ArchRule waitsForWorkersShareOneDeadline =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("..gossip.serf..")
+          .should()
+          .accessTargetWhere(
+              DescribedPredicate.describe(
+                  "it is awaitEnd", access -> access.getName().equals("awaitEnd")))
+          .because("separate timeouts add up past systemd's. Use Workers.drain");
+
   @ArchTest
   static final ArchRule nobodyAsksForTheLocalHost =
       noClasses().should().callMethod(java.net.InetAddress.class, "getLocalHost");

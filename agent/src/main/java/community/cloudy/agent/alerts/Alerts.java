@@ -285,6 +285,6 @@ public final class Alerts implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    timer.close();
   }
 }

@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -31,7 +30,7 @@ public final class ConsoleBanner implements AutoCloseable {
   private static final int MARGIN = 2;
   private static final Duration PAUSE = Duration.ofSeconds(15);
 
-  private final ScheduledExecutorService timer = TaskQueue.serial("banner");
+  private final TaskQueue timer = TaskQueue.serial("banner");
   private String written = "";
 
   private ConsoleBanner() {}
@@ -135,6 +134,6 @@ public final class ConsoleBanner implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    timer.close();
   }
 }

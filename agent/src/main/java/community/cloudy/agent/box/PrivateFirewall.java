@@ -219,6 +219,6 @@ public final class PrivateFirewall implements EngineListener, AutoCloseable {
   /** Stops following; the rules stay. */
   @Override
   public void close() {
-    worker.shutdownNow();
+    worker.close();
   }
 }

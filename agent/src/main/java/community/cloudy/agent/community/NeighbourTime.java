@@ -252,6 +252,6 @@ public final class NeighbourTime implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    timer.close();
   }
 }

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ScheduledExecutorService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -134,9 +133,9 @@ public record Notices(Services services, boolean listedOnly, InstantSource clock
 
   /** Withdraws this node's when it is over, until what is returned is closed. */
   public AutoCloseable tidy() {
-    ScheduledExecutorService timer = TaskQueue.serial("notices");
+    TaskQueue timer = TaskQueue.serial("notices");
     Duration pause = Duration.ofMinutes(10);
     var unused = Recurring.begin(timer, pause, pause, this::removeIfOver, log, "end a notice");
-    return timer::shutdownNow;
+    return timer::close;
   }
 }

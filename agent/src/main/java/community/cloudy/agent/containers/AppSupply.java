@@ -202,7 +202,7 @@ public final class AppSupply implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    timer.close();
     mail.close();
   }
 

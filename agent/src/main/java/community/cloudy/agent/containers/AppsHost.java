@@ -6,6 +6,7 @@ import community.cloudy.agent.timing.Recurring;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.base.TaskQueue;
+import community.cloudy.base.Workers;
 import community.cloudy.containers.Mounted;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.App;
@@ -392,7 +393,6 @@ public final class AppsHost implements AutoCloseable {
   @Override
   public void close() {
     schedules.stop();
-    timer.shutdownNow();
-    patchTimer.shutdownNow();
+    Workers.close(timer, patchTimer::close);
   }
 }

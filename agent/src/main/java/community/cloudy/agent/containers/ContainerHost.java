@@ -303,7 +303,7 @@ public final class ContainerHost implements AutoCloseable {
   /** Ends all streams and stops looking; containers run on. */
   @Override
   public void close() {
-    timer.shutdownNow();
+    timer.close();
     apps.close();
     keeper.close();
     images.close();

@@ -7,6 +7,7 @@ import community.cloudy.agent.containers.HostTiles;
 import community.cloudy.agent.timing.Activity;
 import community.cloudy.agent.timing.Recurring;
 import community.cloudy.base.Message;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.containers.access.AccessStore;
 import community.cloudy.containers.activation.ContainerService;
 import community.cloudy.containers.backup.DiskFloor;
@@ -65,7 +66,13 @@ import org.slf4j.LoggerFactory;
  * @param mode how it runs
  */
 record HostContext(
-    Shared shared, String id, Path folder, RunMode mode, Workloads workloads, WorkloadGroup group)
+    Shared shared,
+    String id,
+    Path folder,
+    RunMode mode,
+    Workloads workloads,
+    WorkloadGroup group,
+    ModuleWorkers workers)
     implements ModuleContext {
   private static final Logger log = LoggerFactory.getLogger(HostContext.class);
 
@@ -127,7 +134,7 @@ record HostContext(
 
   @Override
   public Cancellable onNetworkChange(Runnable listener) {
-    return shared.network().onChange(listener);
+    return workers.register(shared.network().onChange(workers.tracked(listener)));
   }
 
   @Override
@@ -308,17 +315,33 @@ record HostContext(
   public Cancellable every(Duration period, Runnable task) {
     ScheduledFuture<?> future =
         Recurring.begin(
-            shared.timer(), Duration.ZERO, period, task, log, "do what the module " + id + " does");
-    return () -> future.cancel(false);
+            shared.timer(),
+            Duration.ZERO,
+            period,
+            workers.tracked(task),
+            log,
+            "do what the module " + id + " does");
+    return workers.register(() -> future.cancel(false));
   }
 
   @Override
   public Cancellable follow(Duration period, BooleanSupplier task) {
     String what = "do what the module " + id + " does";
-    return shared
+    Runnable cancel =
+        shared
             .activity()
-            .follow(shared.timer(), Duration.ZERO, Recurring.paced(period), task, what)
-        ::run;
+            .follow(
+                shared.timer(),
+                Duration.ZERO,
+                Recurring.paced(period),
+                () -> workers.run(task),
+                what);
+    return workers.register(cancel::run);
+  }
+
+  @Override
+  public TaskQueue queue(String name) {
+    return workers.queue(name);
   }
 
   @Override

@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -47,7 +47,7 @@ final class HostedModule<C extends Record, I extends ServiceInstance<C>> {
   private static final int MAX_TEXT = 2000;
 
   private final ServiceModule<C, I> module;
-  private final Function<ModuleConfig, ModuleContext> contexts;
+  private final BiFunction<ModuleConfig, ModuleWorkers, ModuleContext> contexts;
   private final CommunityNetworks networks;
   private final InstantSource clock;
 
@@ -58,6 +58,7 @@ final class HostedModule<C extends Record, I extends ServiceInstance<C>> {
   private volatile Shown shown;
   private volatile Map<String, String> notAnnounced = Map.of();
   private volatile CountDownLatch started = new CountDownLatch(0);
+  private ModuleWorkers workers;
   private int failures;
   private Instant nextStart = Instant.MIN;
 
@@ -66,12 +67,13 @@ final class HostedModule<C extends Record, I extends ServiceInstance<C>> {
 
   HostedModule(
       ServiceModule<C, I> module,
-      Function<ModuleConfig, ModuleContext> contexts,
+      BiFunction<ModuleConfig, ModuleWorkers, ModuleContext> contexts,
       CommunityNetworks networks,
       InstantSource clock) {
     this.networks = networks;
     this.module = module;
     this.contexts = contexts;
+    workers = new ModuleWorkers(module.descriptor().id());
     this.clock = clock;
     shown = new Shown(phase, Health.State.UNKNOWN, List.of(), clock.instant());
   }
@@ -139,8 +141,9 @@ final class HostedModule<C extends Record, I extends ServiceInstance<C>> {
 
   private void begin() {
     ModuleConfig wanted = config.orElseThrow();
+    workers = new ModuleWorkers(id());
     try {
-      instance = Optional.of(module.start(settings(wanted), contexts.apply(wanted)));
+      instance = Optional.of(module.start(settings(wanted), contexts.apply(wanted, workers)));
       failures = 0;
       phase = Phase.RUNNING;
       log.info("Module started module={} run={}", id(), wanted.run());
@@ -153,6 +156,7 @@ final class HostedModule<C extends Record, I extends ServiceInstance<C>> {
   }
 
   private void failed(Message why) {
+    workers.closeAfter(() -> {});
     phase = Phase.WAITING;
     reason = why;
     Duration wait = FIRST_WAIT.multipliedBy(1L << Math.min(failures, 10));
@@ -222,14 +226,14 @@ final class HostedModule<C extends Record, I extends ServiceInstance<C>> {
     failures = 0;
     nextStart = Instant.MIN;
     if (running.isPresent()) {
-      running.get().stop();
+      workers.closeAfter(running.get()::stop);
       log.info("Module stopped module={}", id());
     }
   }
 
   /** Lets go of it; what it runs goes on. */
   synchronized void close() {
-    instance.ifPresent(ServiceInstance::close);
+    instance.ifPresent(it -> workers.closeAfter(it::close));
     instance = Optional.empty();
   }
 

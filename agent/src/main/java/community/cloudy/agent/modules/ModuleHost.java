@@ -17,10 +17,10 @@ import community.cloudy.auth.LdapConfig;
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
 import community.cloudy.base.TaskQueue;
+import community.cloudy.base.Workers;
 import community.cloudy.base.state.ClosedFiles;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
-import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.Archives;
 import community.cloudy.services.spi.Messenger;
 import community.cloudy.services.spi.ProbeResults;
@@ -224,7 +224,7 @@ public final class ModuleHost implements AutoCloseable {
     Workloads workloads = new Workloads(id, own.resolve("run"), Times.USUAL, shared.clock());
     return new HostedModule<>(
         module,
-        wanted -> {
+        (wanted, workers) -> {
           requireIntact(own);
           requireIntact(folder.resolveSibling(Inventory.TENANTS));
           try {
@@ -233,7 +233,7 @@ public final class ModuleHost implements AutoCloseable {
             throw new ServiceException(Code.FAILED, Message.of("not-made", own, e.toString()), e);
           }
           freePorts.run();
-          return new HostContext(shared, id, own, wanted.run(), workloads, group(id));
+          return new HostContext(shared, id, own, wanted.run(), workloads, group(id), workers);
         },
         new CommunityNetworks(config.networks(), shared.address()),
         shared.clock());
@@ -610,7 +610,10 @@ public final class ModuleHost implements AutoCloseable {
   /** Lets go of all; what they run goes on. */
   @Override
   public void close() {
-    timer.shutdownNow();
+    Workers.close(timer, this::closeModules);
+  }
+
+  private void closeModules() {
     for (HostedModule<?, ?> module : modules.values()) {
       try {
         module.close();
@@ -618,8 +621,6 @@ public final class ModuleHost implements AutoCloseable {
         log.warn("Module did not close cleanly module={}", module.id(), e);
       }
     }
-    // A look that is under way still writes what is announced.
-    DaemonThreads.awaitEnd(timer, 1, () -> {});
   }
 
   /**

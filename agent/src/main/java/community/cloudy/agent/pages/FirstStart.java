@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +34,7 @@ public final class FirstStart implements AutoCloseable {
   private final Runnable again;
   private final Listener plain = new Listener(this::lead);
   private final Listener door;
-  private final ScheduledExecutorService looking = TaskQueue.serial("first-start");
+  private final TaskQueue looking = TaskQueue.serial("first-start");
   private List<InetAddress> told = List.of();
 
   /**
@@ -190,7 +189,7 @@ public final class FirstStart implements AutoCloseable {
 
   @Override
   public void close() {
-    looking.shutdownNow();
+    looking.close();
     plain.close();
     door.close();
   }

@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
@@ -44,7 +43,7 @@ public final class PublicPage implements AutoCloseable {
   private final Notices notices;
   private final InstantSource clock;
   private final Listener door = new Listener(this::answer);
-  private final ScheduledExecutorService looking = TaskQueue.serial("public-page");
+  private final TaskQueue looking = TaskQueue.serial("public-page");
   private List<Offered> known = List.of();
   private volatile List<HostingOffers.OfferedHost> hosts = List.of();
   private volatile List<Notices.Notice> standing = List.of();
@@ -206,7 +205,7 @@ public final class PublicPage implements AutoCloseable {
 
   @Override
   public void close() {
-    looking.shutdownNow();
+    looking.close();
     door.close();
   }
 }

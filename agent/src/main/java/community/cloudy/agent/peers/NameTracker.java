@@ -4,7 +4,7 @@ import community.cloudy.agent.community.Changes;
 import community.cloudy.agent.community.Community;
 import community.cloudy.agent.identity.NodeName;
 import community.cloudy.base.TaskQueue;
-import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.base.Workers;
 import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.MemberStatus;
 import community.cloudy.services.spi.ServiceException;
@@ -93,7 +93,6 @@ public final class NameTracker implements AutoCloseable {
 
   @Override
   public void close() {
-    queue.shutdown();
-    DaemonThreads.awaitEnd(queue, 5, () -> {});
+    Workers.drain(queue);
   }
 }

@@ -10,6 +10,7 @@ import community.cloudy.agent.modules.ModuleHost;
 import community.cloudy.agent.timing.Activity;
 import community.cloudy.base.Message;
 import community.cloudy.base.TaskQueue;
+import community.cloudy.base.Workers;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.json.RecordJson;
@@ -227,10 +228,15 @@ public final class PeerService implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
-    workers.shutdownNow();
+    Workers.close(timer, () -> Workers.close(workers, this::closeNetwork));
+  }
+
+  private void closeNetwork() {
+    Optional<PeerNetwork> open;
     synchronized (this) {
-      network.ifPresent(PeerNetwork::close);
+      open = network;
     }
+    // Outside the lock, which a request that is being answered may need.
+    open.ifPresent(PeerNetwork::close);
   }
 }

@@ -325,6 +325,6 @@ public final class Updates implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    timer.close();
   }
 }

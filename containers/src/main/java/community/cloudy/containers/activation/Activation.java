@@ -393,6 +393,6 @@ public final class Activation implements EngineListener, AutoCloseable {
   @Override
   public void close() {
     leave.run();
-    worker.shutdownNow();
+    worker.close();
   }
 }

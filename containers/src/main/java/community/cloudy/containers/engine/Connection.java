@@ -322,7 +322,7 @@ final class Connection implements AutoCloseable {
     if (last != null) {
       close(last);
     }
-    watchdog.shutdownNow();
+    watchdog.close();
   }
 
   private static void close(Opened clients) {

@@ -184,6 +184,6 @@ public final class UnusedImages implements EngineListener, AutoCloseable {
   @Override
   public void close() {
     leave.run();
-    thread.shutdownNow();
+    thread.close();
   }
 }

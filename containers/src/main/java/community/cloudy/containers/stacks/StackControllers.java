@@ -2,6 +2,7 @@ package community.cloudy.containers.stacks;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
+import community.cloudy.base.Workers;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.data.Exchanges;
 import community.cloudy.containers.engine.Engine;
@@ -149,7 +150,7 @@ final class StackControllers {
     try {
       while (!threads.awaitTermination(1, TimeUnit.HOURS)) {}
     } catch (InterruptedException e) {
-      threads.shutdownNow();
+      Workers.close(threads);
       Thread.currentThread().interrupt();
     }
   }

@@ -1,6 +1,7 @@
 package community.cloudy.containers.stacks;
 
 import community.cloudy.base.TaskQueue;
+import community.cloudy.base.Workers;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineEvent;
@@ -145,7 +146,6 @@ public final class StackKeeper implements EngineListener, AutoCloseable {
   @Override
   public void close() {
     leave.run();
-    timer.shutdownNow();
-    threads.shutdownNow();
+    Workers.close(timer, () -> Workers.close(threads));
   }
 }

@@ -2,6 +2,7 @@ package community.cloudy.containers.stacks;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
+import community.cloudy.base.Workers;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.ContainerHealth;
@@ -98,7 +99,7 @@ final class Starter {
         }
       }
     } finally {
-      threads.shutdownNow();
+      Workers.close(threads);
     }
   }
 

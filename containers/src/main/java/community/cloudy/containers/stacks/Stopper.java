@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toSet;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
+import community.cloudy.base.Workers;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
@@ -108,7 +109,7 @@ record Stopper(
       Thread.currentThread().interrupt();
       throw failed(Message.of("interrupted"), e);
     } finally {
-      threads.shutdownNow();
+      Workers.close(threads);
     }
   }
 
@@ -165,7 +166,7 @@ record Stopper(
     } catch (ExecutionException e) {
       throw e.getCause() instanceof RuntimeException reason ? reason : failed(Message.from(e), e);
     } finally {
-      thread.shutdownNow();
+      Workers.close(thread);
     }
   }
 

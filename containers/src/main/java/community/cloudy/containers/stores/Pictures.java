@@ -1,6 +1,7 @@
 package community.cloudy.containers.stores;
 
 import community.cloudy.base.Deadline;
+import community.cloudy.base.Workers;
 import community.cloudy.containers.apps.AppException;
 import community.cloudy.containers.apps.AppFolder;
 import community.cloudy.containers.apps.Reach;
@@ -128,6 +129,6 @@ final class Pictures implements AutoCloseable {
 
   @Override
   public void close() {
-    threads.shutdownNow();
+    Workers.close(threads);
   }
 }

@@ -1,6 +1,7 @@
 package community.cloudy.agent.api.call;
 
 import community.cloudy.base.Message;
+import community.cloudy.base.Workers;
 import community.cloudy.gossip.serf.DaemonThreads;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +15,6 @@ import java.util.function.Supplier;
  * so that none of those that answer the API waits for such work.
  */
 public final class Blocking implements AutoCloseable {
-  private static final long ENDS_WITHIN_SECONDS = 3;
 
   private final ThreadPoolExecutor threads;
   private final String busy;
@@ -64,7 +64,6 @@ public final class Blocking implements AutoCloseable {
    */
   @Override
   public void close() {
-    threads.shutdownNow();
-    DaemonThreads.awaitEnd(threads, ENDS_WITHIN_SECONDS, () -> {});
+    Workers.close(threads);
   }
 }

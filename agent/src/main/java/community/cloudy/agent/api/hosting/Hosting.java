@@ -28,7 +28,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +40,7 @@ public record Hosting(Node node, ContainerHost host) {
 
   /** Checks the isolation every minute, until what is returned is closed. */
   public AutoCloseable start() {
-    ScheduledExecutorService timer = TaskQueue.serial("hosting");
+    TaskQueue timer = TaskQueue.serial("hosting");
     var unused =
         Recurring.begin(
             timer, Duration.ZERO, Duration.ofMinutes(1), this::check, log, "check the hosting");
@@ -53,7 +52,7 @@ public record Hosting(Node node, ContainerHost host) {
             this::publish,
             log,
             "announce the hosting");
-    return timer::shutdownNow;
+    return timer::close;
   }
 
   Tenancy tenancy() {

@@ -265,6 +265,7 @@ final class Witnessing implements AutoCloseable {
 
   void stop() {
     watcher.stop();
+    // No wait: a check of a silent node ignores the interrupt, and stores nothing itself.
     threads.shutdownNow();
   }
 

@@ -1,5 +1,6 @@
 package community.cloudy.gossip.discovery;
 
+import community.cloudy.base.Workers;
 import community.cloudy.gossip.serf.DaemonThreads;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -14,7 +15,6 @@ final class Worker implements Executor, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Worker.class);
   private static final int MAX_WAITING = 50_000;
   private static final int IDLE_SECONDS = 30;
-  private static final int CLOSE_SECONDS = 5;
 
   private final ThreadPoolExecutor thread;
 
@@ -50,8 +50,6 @@ final class Worker implements Executor, AutoCloseable {
   /** Ends what is under way, within a few seconds; what waits is dropped. */
   @Override
   public void close() {
-    thread.shutdownNow();
-    DaemonThreads.awaitEnd(
-        thread, CLOSE_SECONDS, () -> log.warn("Work did not end in {} s", CLOSE_SECONDS));
+    Workers.close(thread);
   }
 }

@@ -80,6 +80,7 @@ final class HostResolver implements Resolver, AutoCloseable {
 
   @Override
   public void close() {
+    // No wait: a look-up ignores the interrupt, and stores nothing.
     lookups.shutdownNow();
   }
 }

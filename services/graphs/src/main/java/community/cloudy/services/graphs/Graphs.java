@@ -2,6 +2,7 @@ package community.cloudy.services.graphs;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.TaskQueue;
+import community.cloudy.base.Workers;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
@@ -63,7 +64,7 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
   private final Poller poller;
   private final Pinger pinger;
   private final ScheduledExecutorService reading = TaskQueue.serial("graphs-watch");
-  private final ScheduledExecutorService resolving = TaskQueue.serial("graphs-names");
+  private final TaskQueue resolving = TaskQueue.serial("graphs-names");
   private Future<?> lookUps = CompletableFuture.completedFuture(null);
   private volatile GraphsSettings settings;
   private volatile Store store;
@@ -404,9 +405,13 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
   }
 
   @Override
-  public synchronized void close() {
-    reading.shutdownNow();
-    resolving.shutdownNow();
+  public void close() {
+    // Outside the lock, which their tasks take.
+    Workers.close(reading, resolving::close);
+    closeMeasuring();
+  }
+
+  private synchronized void closeMeasuring() {
     pinger.close();
     poller.close();
     watch.keepPorts();

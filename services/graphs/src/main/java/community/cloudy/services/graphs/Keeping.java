@@ -1,7 +1,7 @@
 package community.cloudy.services.graphs;
 
 import community.cloudy.base.TaskQueue;
-import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.base.Workers;
 import community.cloudy.services.graphs.model.Sample;
 import community.cloudy.services.graphs.store.Store;
 import community.cloudy.services.graphs.store.Written;
@@ -19,7 +19,6 @@ import org.slf4j.LoggerFactory;
 final class Keeping implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Keeping.class);
   private static final int MOST_WAITING = 500_000;
-  private static final long STOP_SECONDS = 30;
 
   private final Store store;
   private final Runnable kept;
@@ -91,8 +90,6 @@ final class Keeping implements AutoCloseable {
   @Override
   public void close() {
     thread.execute(this::write);
-    thread.shutdown();
-    DaemonThreads.awaitEnd(
-        thread, STOP_SECONDS, () -> log.warn("What was measured last may not have been kept"));
+    Workers.drain(thread);
   }
 }

@@ -2,6 +2,7 @@ package community.cloudy.services.peerstreamer;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.Workers;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.peerstreamer.Run.State;
 import community.cloudy.services.spi.ModuleContext;
@@ -190,11 +191,7 @@ final class Carried implements Run {
     over = true;
     wake();
     work.hurry();
-    try {
-      thread.join(ENDS_WITHIN.toMillis());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Workers.join(thread, ENDS_WITHIN);
   }
 
   @Override

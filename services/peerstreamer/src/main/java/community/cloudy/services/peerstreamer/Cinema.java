@@ -1,7 +1,7 @@
 package community.cloudy.services.peerstreamer;
 
 import community.cloudy.base.Message;
-import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.services.peerstreamer.segments.Door;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
@@ -23,12 +23,14 @@ final class Cinema {
   private final Peerstreamer video;
   private final FilmLinks links;
   private final Mesh mesh;
+  private final TaskQueue conversions;
   private final Set<String> finishing = ConcurrentHashMap.newKeySet();
 
   Cinema(Peerstreamer video, FilmLinks links, Mesh mesh) {
     this.video = video;
     this.links = links;
     this.mesh = mesh;
+    conversions = video.context().queue("film");
   }
 
   /** Has the links there are lead somewhere; a port that is taken stops nothing else. */
@@ -55,8 +57,7 @@ final class Cinema {
   /** The same, for which nobody waits. */
   void finishSoon(String film) {
     finishing.add(film);
-    DaemonThreads.start(
-        "film",
+    conversions.execute(
         () -> {
           String unused = finished(film);
         });

@@ -2,6 +2,7 @@ package community.cloudy.services.spi;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.base.Message;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.containers.access.AccessStore;
 import community.cloudy.containers.activation.ContainerService;
 import community.cloudy.containers.engine.ContainerRequest;
@@ -255,6 +256,15 @@ public interface ModuleContext {
         () -> {
           boolean unused = task.getAsBoolean();
         });
+  }
+
+  /**
+   * Returns a new serial queue for work that may block. After the module's stop or failed start,
+   * the node closes it and ends the tasks of {@link #every} and {@link #follow}: it interrupts what
+   * still runs, and waits for it. A closed queue drops new tasks.
+   */
+  default TaskQueue queue(String name) {
+    return TaskQueue.serial(name).discarding();
   }
 
   /**

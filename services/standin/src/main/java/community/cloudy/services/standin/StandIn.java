@@ -3,6 +3,7 @@ package community.cloudy.services.standin;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.base.RefusedException;
+import community.cloudy.base.Workers;
 import community.cloudy.containers.Progress;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Service;
@@ -383,8 +384,11 @@ final class StandIn implements ServiceInstance<StandInSettings>, Mover, Agreemen
     isClosed = true;
     looking.close();
     removals.run();
-    listener.close();
-    client.http().close();
-    workers.shutdownNow();
+    Workers.close(
+        workers,
+        () -> {
+          client.http().close();
+          listener.close();
+        });
   }
 }

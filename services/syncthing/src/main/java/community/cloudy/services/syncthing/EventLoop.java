@@ -2,10 +2,12 @@ package community.cloudy.services.syncthing;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import community.cloudy.base.Workers;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.ServiceException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -31,6 +33,10 @@ final class EventLoop implements AutoCloseable {
   private final Consumer<View> seen;
   private final Supplier<Duration> patience;
   private final Thread thread;
+
+  /** Held while a view is handled, and for good after the close. */
+  private final Semaphore handling = new Semaphore(1);
+
   private volatile boolean closed;
 
   /**
@@ -51,7 +57,7 @@ final class EventLoop implements AutoCloseable {
     long last = 0;
     while (!closed) {
       try {
-        seen.accept(View.of(api));
+        handle(View.of(api));
         last = await(last);
         // Events come in swarms; one look a second is enough.
         TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS / 2);
@@ -63,6 +69,16 @@ final class EventLoop implements AutoCloseable {
         }
       } catch (InterruptedException e) {
         return;
+      }
+    }
+  }
+
+  private void handle(View view) {
+    if (!closed && handling.tryAcquire()) {
+      try {
+        seen.accept(view);
+      } finally {
+        handling.release();
       }
     }
   }
@@ -87,7 +103,11 @@ final class EventLoop implements AutoCloseable {
 
   @Override
   public void close() {
-    closed = true;
-    thread.interrupt();
+    if (!closed) {
+      closed = true;
+      thread.interrupt();
+      // The thread itself may stay in its long poll, which ignores the interrupt.
+      Workers.await(thread.getName(), handling::tryAcquire);
+    }
   }
 }

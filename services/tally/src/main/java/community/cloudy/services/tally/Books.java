@@ -2,6 +2,7 @@ package community.cloudy.services.tally;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
+import community.cloudy.base.Workers;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
@@ -112,7 +113,7 @@ final class Books implements ServiceInstance<TallySettings> {
             new DaemonThreads("tally"),
             new ThreadPoolExecutor.DiscardPolicy());
     running.add(context.every(LOOK, () -> looker.execute(this::look)));
-    running.add(looker::shutdownNow);
+    running.add(() -> Workers.close(looker, swap::close));
     return this;
   }
 

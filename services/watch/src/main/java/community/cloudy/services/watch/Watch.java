@@ -2,10 +2,10 @@ package community.cloudy.services.watch;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import community.cloudy.base.Message;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.ServiceSpec;
-import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.Heartbeat;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.ModuleContext;
@@ -30,8 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -94,7 +92,7 @@ final class Watch implements ServiceInstance<WatchSettings>, AgreementHandler {
 
   /** Looks on a thread of its own: a mail server may take a minute. */
   Watch begin() {
-    ExecutorService looker = Executors.newSingleThreadExecutor(new DaemonThreads("watch"));
+    TaskQueue looker = context.queue("watch");
     AtomicBoolean isLooking = new AtomicBoolean();
     Runnable once =
         () -> {
@@ -114,7 +112,7 @@ final class Watch implements ServiceInstance<WatchSettings>, AgreementHandler {
                 looker.execute(once);
               }
             }));
-    running.add(looker::shutdownNow);
+    running.add(looker::close);
     return this;
   }
 

@@ -1,5 +1,6 @@
 package community.cloudy.gossip.discovery.mdns;
 
+import community.cloudy.base.Workers;
 import community.cloudy.gossip.discovery.mdns.DnsAnswers.Search;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.gossip.serf.HostAddress;
@@ -36,7 +37,6 @@ public final class LinkDiscovery implements AutoCloseable {
   private static final int MAX_LINKS = 8;
   private static final int MAX_TASKS = 1_000;
   private static final int MAX_ADVERTS = 500;
-  private static final long CLOSE_SECONDS = 10;
 
   /** Ids of the node's own entries, which no service has. */
   private static final String SERF_ID = " serf";
@@ -200,11 +200,7 @@ public final class LinkDiscovery implements AutoCloseable {
     closing = true;
     work.getQueue().clear();
     work.execute(this::closeLinks);
-    work.shutdown();
-    DaemonThreads.awaitEnd(
-        work,
-        CLOSE_SECONDS,
-        () -> log.warn("mdns closing took too long, it goes on in the background"));
+    Workers.drain(work);
   }
 
   private void submit(Runnable task) {

@@ -386,8 +386,12 @@ public final class Session implements Copies {
   @Override
   public void close() throws IOException {
     restic.stop();
-    gate.close();
-    remote.close();
+    // The gate waits for its requests, which may be blocked on the remote's sockets.
+    try {
+      remote.close();
+    } finally {
+      gate.close();
+    }
     if (own.isPresent()) {
       own.get().close();
     }

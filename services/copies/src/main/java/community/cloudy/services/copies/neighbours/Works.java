@@ -1,6 +1,7 @@
 package community.cloudy.services.copies.neighbours;
 
 import community.cloudy.base.Message;
+import community.cloudy.base.Workers;
 import community.cloudy.containers.CodedProgress;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.TransferMeter;
@@ -8,6 +9,7 @@ import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
@@ -182,11 +184,6 @@ final class Works {
    * @param stop ends what waits for a program
    */
   void close(Runnable stop) {
-    for (Runnable waiting : thread.shutdownNow()) {
-      ((Future<?>) waiting).cancel(false);
-    }
-    stop.run();
-    DaemonThreads.awaitEnd(
-        thread, CLOSE_SECONDS, () -> LOG.warn("work on copies has not ended doing={}", doing));
+    Workers.close(thread, stop, Duration.ofSeconds(CLOSE_SECONDS));
   }
 }

@@ -1,7 +1,7 @@
 package community.cloudy.services.graphs.ping;
 
 import community.cloudy.base.TaskQueue;
-import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.base.Workers;
 import community.cloudy.services.graphs.model.Device;
 import community.cloudy.services.graphs.model.Sample;
 import community.cloudy.services.graphs.settings.PingSettings;
@@ -34,7 +34,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Pinger implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Pinger.class);
-  private static final long STOP_SECONDS = 5;
 
   private final Supplier<List<Device>> devices;
   private final Consumer<List<Sample>> sink;
@@ -162,7 +161,6 @@ public final class Pinger implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.shutdownNow();
-    DaemonThreads.awaitEnd(thread, STOP_SECONDS, () -> LOG.warn("event=ping_goes_on"));
+    Workers.close(thread);
   }
 }

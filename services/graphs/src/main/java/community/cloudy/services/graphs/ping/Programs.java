@@ -1,6 +1,7 @@
 package community.cloudy.services.graphs.ping;
 
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.Workers;
 import community.cloudy.containers.process.Command;
 import community.cloudy.services.graphs.settings.PingSettings;
 import java.io.IOException;
@@ -127,7 +128,7 @@ final class Programs {
     } catch (ExecutionException e) {
       throw new IOException(String.valueOf(e.getCause()), e);
     } finally {
-      pool.shutdownNow();
+      Workers.close(pool);
     }
     return echoes;
   }

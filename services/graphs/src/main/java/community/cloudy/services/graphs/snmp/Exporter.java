@@ -120,6 +120,7 @@ final class Exporter implements Closeable {
 
   @Override
   public void close() {
+    // No wait: a request to a silent device ignores the interrupt, and stores nothing itself.
     threads.shutdownNow();
   }
 }

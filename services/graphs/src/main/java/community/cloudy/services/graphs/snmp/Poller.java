@@ -1,7 +1,7 @@
 package community.cloudy.services.graphs.snmp;
 
 import community.cloudy.base.TaskQueue;
-import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.base.Workers;
 import community.cloudy.services.graphs.model.Device;
 import community.cloudy.services.graphs.model.Inventory;
 import community.cloudy.services.graphs.model.Sample;
@@ -33,8 +33,6 @@ public final class Poller implements AutoCloseable {
 
   /** The cycles go by the time of day, which may be set meanwhile. */
   private static final long LONGEST_MILLIS = 20_000;
-
-  private static final long STOP_SECONDS = 5;
 
   private final ScheduledExecutorService loop = TaskQueue.serial("graphs-snmp");
   private final Supplier<Inventory> listed;
@@ -183,7 +181,7 @@ public final class Poller implements AutoCloseable {
   public void close() {
     loop.execute(session::close);
     loop.execute(() -> next.ifPresent(it -> it.cancel(false)));
-    loop.shutdown();
-    DaemonThreads.awaitEnd(loop, STOP_SECONDS, loop::shutdownNow);
+    Workers.drain(loop);
+    Workers.close(loop);
   }
 }

@@ -1,5 +1,6 @@
 package community.cloudy.services.images.fetch;
 
+import community.cloudy.base.Workers;
 import community.cloudy.services.images.fetch.Fetch.Source;
 import community.cloudy.services.images.store.BlobStore;
 import community.cloudy.services.images.store.Digest;
@@ -180,6 +181,6 @@ public final class Fetcher implements AutoCloseable {
 
   @Override
   public void close() {
-    threads.shutdownNow();
+    Workers.close(threads);
   }
 }

@@ -2,6 +2,7 @@ package community.cloudy.services.images.fetch;
 
 import static java.util.stream.Collectors.toCollection;
 
+import community.cloudy.base.Workers;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.services.images.fetch.Neighbour.Has;
@@ -213,7 +214,6 @@ public final class Neighbours implements AutoCloseable {
 
   @Override
   public void close() {
-    asking.shutdownNow();
-    client.close();
+    Workers.close(asking, client::close);
   }
 }

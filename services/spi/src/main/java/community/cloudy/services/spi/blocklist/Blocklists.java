@@ -1,5 +1,6 @@
 package community.cloudy.services.spi.blocklist;
 
+import community.cloudy.base.Workers;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.render.Rights;
@@ -111,6 +112,6 @@ public final class Blocklists implements AutoCloseable {
 
   @Override
   public void close() {
-    worker.shutdownNow();
+    Workers.close(worker);
   }
 }

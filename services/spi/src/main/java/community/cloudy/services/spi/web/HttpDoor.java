@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import community.cloudy.base.Message;
+import community.cloudy.base.Workers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -136,9 +137,13 @@ public final class HttpDoor implements AutoCloseable {
   }
 
   @Override
-  public synchronized void close() {
-    closeServers();
-    places = List.of();
-    workers.shutdownNow();
+  public void close() {
+    synchronized (this) {
+      closeServers();
+      places = List.of();
+      // Under the lock, so that nobody opens it again.
+      workers.shutdown();
+    }
+    Workers.close(workers);
   }
 }

@@ -2,6 +2,7 @@ package community.cloudy.services.spi.web;
 
 import community.cloudy.base.Deadline;
 import community.cloudy.base.Message;
+import community.cloudy.base.Workers;
 import community.cloudy.gossip.serf.DaemonThreads;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -217,9 +218,13 @@ public final class Listener implements AutoCloseable {
 
   /** Ends it, with what is being answered. */
   @Override
-  public synchronized void close() {
-    closePorts();
-    places = List.of();
-    workers.shutdownNow();
+  public void close() {
+    synchronized (this) {
+      closePorts();
+      places = List.of();
+      // Under the lock, so that nobody opens it again.
+      workers.shutdown();
+    }
+    Workers.close(workers);
   }
 }

@@ -1,6 +1,7 @@
 package community.cloudy.services.spi.workload;
 
 import community.cloudy.base.Message;
+import community.cloudy.base.Workers;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.ProbeResults;
@@ -300,10 +301,6 @@ final class Supervised implements Workload {
   public void close() {
     wishes.close();
     thread.interrupt();
-    try {
-      thread.join(GRACE.toMillis());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Workers.join(thread, GRACE);
   }
 }

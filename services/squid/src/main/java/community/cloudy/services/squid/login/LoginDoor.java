@@ -1,6 +1,7 @@
 package community.cloudy.services.squid.login;
 
 import community.cloudy.base.Message;
+import community.cloudy.base.Workers;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.People;
 import community.cloudy.services.spi.ServiceException;
@@ -174,7 +175,7 @@ public final class LoginDoor implements AutoCloseable {
   public void close() {
     closeQuietly(server);
     connections.forEach(LoginDoor::closeQuietly);
-    workers.shutdownNow();
+    Workers.close(workers);
   }
 
   private static void closeQuietly(AutoCloseable closeable) {

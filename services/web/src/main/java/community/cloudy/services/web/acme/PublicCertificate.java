@@ -2,6 +2,7 @@ package community.cloudy.services.web.acme;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
+import community.cloudy.base.Workers;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.ModuleContext;
@@ -199,8 +200,12 @@ public final class PublicCertificate implements AutoCloseable {
 
   /** Ends an order that is under way. */
   @Override
-  public synchronized void close() {
-    closed = true;
-    worker.ifPresent(Thread::interrupt);
+  public void close() {
+    Optional<Thread> last;
+    synchronized (this) {
+      closed = true;
+      last = worker;
+    }
+    last.ifPresent(Workers::close);
   }
 }
