@@ -1,13 +1,15 @@
 package community.cloudy.gossip.discovery;
 
 import community.cloudy.base.Message;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a service is, with the evidence: never green without it.
  *
  * @param state what is believed
  * @param evidence why, for people: at most 120 characters, safe to print; cut if longer
- * @param message the evidence with its code, on the node that checked; gossip carries only English
+ * @param message the evidence with its code, on the node that checked; gossip carries only English.
+ *     Each of its values is cut and cleaned like the evidence, so the whole may be longer.
  */
 public record Health(State state, String evidence, Message message) {
   /** Characters of evidence kept. */
@@ -26,7 +28,13 @@ public record Health(State state, String evidence, Message message) {
   /** Cuts the evidence and takes out what cannot be printed. */
   public Health {
     evidence = Text.printable(evidence, MAX_EVIDENCE);
-    message = message.toString().equals(evidence) ? message : Message.uncoded(evidence);
+    String english = message.toString();
+    if (!english.equals(evidence)) {
+      message =
+          Text.printable(english, MAX_EVIDENCE).equals(evidence)
+              ? message.mapValues(value -> Text.printable(value, MAX_EVIDENCE))
+              : Message.uncoded(evidence);
+    }
   }
 
   /** Makes one from finished English. */
@@ -42,5 +50,16 @@ public record Health(State state, String evidence, Message message) {
   /** Returns that nobody has looked yet. */
   public static Health unchecked() {
     return new Health(State.UNKNOWN, Message.of("not-checked-yet"));
+  }
+
+  /** Ignores the message, so that it equals its gossiped copy. */
+  @Override
+  public final boolean equals(@Nullable Object other) {
+    return other instanceof Health that && state == that.state && evidence.equals(that.evidence);
+  }
+
+  @Override
+  public final int hashCode() {
+    return 31 * state.hashCode() + evidence.hashCode();
   }
 }
