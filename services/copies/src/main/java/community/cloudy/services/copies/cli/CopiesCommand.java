@@ -86,7 +86,9 @@ public final class CopiesCommand implements Runnable {
     for (JsonNode place : copies.path("neighbours")) {
       String address = place.path("address").asText();
       // Another disk may be at the folder of one that is away.
-      if (!place.path("problem").asText().startsWith(DiskStore.missing(address, ""))) {
+      if (!place
+          .path("unplugged")
+          .asBoolean(DiskStore.isReleasedMissingText(place.path("problem").asText()))) {
         used.add(address);
       }
     }

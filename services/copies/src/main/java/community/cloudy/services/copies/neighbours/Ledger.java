@@ -167,7 +167,12 @@ record Ledger(List<Neighbour> neighbours, Map<String, Trial> trials) {
    * @param problem what went wrong; empty if nothing
    * @param since when that began to be so
    */
-  record Last(Instant tidied, boolean unfinished, String problem, Instant since) {}
+  record Last(
+      Instant tidied, boolean unfinished, String problem, Instant since, boolean unplugged) {
+    Last {
+      unplugged |= DiskStore.isReleasedMissingText(problem);
+    }
+  }
 
   /**
    * A neighbour.
@@ -195,14 +200,14 @@ record Ledger(List<Neighbour> neighbours, Map<String, Trial> trials) {
 
     /** Returns one that was just asked. */
     static Neighbour of(String node, String host, int port, Instant now) {
-      Last last = new Last(now, false, "", now);
+      Last last = new Last(now, false, "", now, false);
       return new Neighbour(
           node, host, port, Terms.ASKED, Map.of(), Proof.NONE, last, List.of(), Map.of());
     }
 
     /** Tells whether it is a disk that was not plugged in at the last visit. */
     boolean unplugged() {
-      return last.problem().startsWith(DiskStore.missing(host, ""));
+      return host.startsWith("/") && last.unplugged();
     }
 
     /** Returns where it answers, as people read it. */
@@ -272,22 +277,23 @@ record Ledger(List<Neighbour> neighbours, Map<String, Trial> trials) {
               earlier(last.tidied(), now),
               last.unfinished(),
               last.problem(),
-              earlier(last.since(), now));
+              earlier(last.since(), now),
+              last.unplugged());
       return with(known).with(proof.notAheadOf(now)).with(then);
     }
 
     Neighbour unfinished(boolean now) {
-      return with(new Last(last.tidied(), now, last.problem(), last.since()));
+      return with(new Last(last.tidied(), now, last.problem(), last.since(), last.unplugged()));
     }
 
     Neighbour tidied(Instant now) {
-      return with(new Last(now, last.unfinished(), last.problem(), last.since()));
+      return with(new Last(now, last.unfinished(), last.problem(), last.since(), last.unplugged()));
     }
 
-    Neighbour problem(String reason, Instant now) {
+    Neighbour problem(String reason, boolean unplugged, Instant now) {
       boolean same = last.problem().isEmpty() == reason.isEmpty();
       Instant since = same ? last.since() : now;
-      return with(new Last(last.tidied(), last.unfinished(), reason, since));
+      return with(new Last(last.tidied(), last.unfinished(), reason, since, unplugged));
     }
   }
 

@@ -153,7 +153,8 @@ final class Rounds {
     if (!problem.isEmpty()) {
       requests.recheck(node);
     }
-    sessions.note(node, it -> it.problem(problem, context.clock().instant()));
+    boolean unplugged = !problem.isEmpty() && sessions.isUnplugged(neighbour);
+    sessions.note(node, it -> it.problem(problem, unplugged, context.clock().instant()));
     if (!problem.equals(neighbour.last().problem())) {
       context.changed();
     }

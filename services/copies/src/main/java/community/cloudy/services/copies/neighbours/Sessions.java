@@ -120,9 +120,19 @@ final class Sessions {
       return Session.own(key.read(), located(disk), settings, folder, context.random());
     } catch (NoSuchFileException e) {
       String now = context.clock().instant().truncatedTo(ChronoUnit.SECONDS).toString();
-      String missing = DiskStore.missing(disk.host(), now);
-      String before = disk.last().problem();
-      throw new IOException(before.startsWith(missing.replace(now, "")) ? before : missing, e);
+      // The first text has the time since when it is missing.
+      throw new IOException(
+          disk.unplugged() ? disk.last().problem() : DiskStore.missing(disk.host(), now), e);
+    }
+  }
+
+  /** Tells whether it is a disk that cannot be found now. */
+  boolean isUnplugged(Neighbour neighbour) {
+    try {
+      Place unused = located(neighbour);
+      return false;
+    } catch (IOException | ServiceException e) {
+      return e instanceof NoSuchFileException;
     }
   }
 

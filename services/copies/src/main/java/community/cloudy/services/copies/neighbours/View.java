@@ -45,7 +45,8 @@ public record View(
       @Doc("What was found last that was not as it had been; empty if nothing ever was.") @Sentence
           String damage,
       Optional<Instant> damagedAt,
-      @Doc("What went wrong at the last visit; empty if nothing.") @Sentence String problem) {
+      @Doc("What went wrong at the last visit; empty if nothing.") @Sentence String problem,
+      @Doc("Whether it is a disk that was missing at the last visit.") boolean unplugged) {
     static Place of(Neighbour it) {
       return new Place(
           it.node(),
@@ -70,7 +71,8 @@ public record View(
           it.proof().partsRead(),
           it.proof().damage(),
           Optional.of(it.proof().damagedAt()).filter(Instant.EPOCH::isBefore),
-          it.last().problem());
+          it.last().problem(),
+          it.unplugged());
     }
   }
 

@@ -144,4 +144,12 @@ public final class DiskStore implements OwnStore.Place {
       blobs.forgetOld(today().plusDays(Blobs.KEPT_DAYS + 1L));
     }
   }
+
+  /**
+   * Recognises how releases without the field {@code unplugged} stored and sent that a disk is
+   * missing. The text must not follow the phrase.
+   */
+  public static boolean isReleasedMissingText(String problem) {
+    return problem.startsWith("the disk for copies at ");
+  }
 }

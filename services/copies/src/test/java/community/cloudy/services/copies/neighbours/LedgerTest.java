@@ -82,7 +82,7 @@ final class LedgerTest {
 
   @Test
   void theNeighbourThatIsAwayIsNamedFirst() {
-    Neighbour mill = visitedWeeksAgo("mill").problem("no answer", NOW);
+    Neighbour mill = visitedWeeksAgo("mill").problem("no answer", false, NOW);
 
     Health health = View.health(Ledger.NONE.with(visitedWeeksAgo("cellar")).with(mill), NOW, NOW);
 
@@ -95,8 +95,30 @@ final class LedgerTest {
     Neighbour mill = visitedWeeksAgo("mill").with(Snapshot.NODE, new Copy("2", NOW, NOW, 1, 1));
 
     assertThat(View.issues(Ledger.NONE.with(mill), NOW)).isEmpty();
-    assertThat(View.issues(Ledger.NONE.with(mill.problem("no answer", NOW)), NOW))
+    assertThat(View.issues(Ledger.NONE.with(mill.problem("no answer", false, NOW)), NOW))
         .map(it -> it.evidence().toString())
         .containsExactly("mill does not get all copies: no answer");
+  }
+
+  @Test
+  void anUnpluggedDiskIsKnownByItsFlagOrByWhatAReleaseStored() throws IOException {
+    Path file = folder.resolve("copies.json");
+    Neighbour usb = Neighbour.of("usb", "/mnt", 0, NOW).problem("xyzzy", true, NOW).tidied(NOW);
+    new StateFile<>(file, Ledger.class, Ledger.NONE).change(it -> it.with(usb));
+    assertThat(isUnplugged(file)).isTrue();
+
+    String released = Files.readString(file).replaceFirst(",\\s*\"unplugged\" ?: true", "");
+    assertThat(isUnplugged(Files.writeString(file, released))).isFalse();
+    Files.writeString(
+        file, released.replace("xyzzy", "the disk for copies at /mnt is not there since " + NOW));
+    assertThat(isUnplugged(file)).isTrue();
+  }
+
+  private static boolean isUnplugged(Path file) {
+    return new StateFile<>(file, Ledger.class, Ledger.NONE)
+        .get()
+        .find("usb")
+        .orElseThrow()
+        .unplugged();
   }
 }
