@@ -15,6 +15,10 @@ import java.util.Optional;
 
 /** The JSON of {@link Schedules#FILE}. */
 final class ScheduleFormat {
+  /** What releases without {@code gave_up} stored instead. It must not follow the phrase. */
+  private static final String RELEASED_GAVE_UP =
+      "The node went down during this backup three times.";
+
   private ScheduleFormat() {}
 
   /** A schedule, and how often its backup was begun and has not ended. */
@@ -39,7 +43,9 @@ final class ScheduleFormat {
               schedule,
               text(node, "last").map(Instant::parse),
               node.path("problem").asText(),
-              node.path("by_itself").asBoolean());
+              node.path("by_itself").asBoolean(),
+              node.path("gave_up").asBoolean()
+                  || node.path("problem").asText().startsWith(RELEASED_GAVE_UP));
       all.add(new Stored(entry, node.path("attempts").asInt()));
     }
     return all;
@@ -63,6 +69,9 @@ final class ScheduleFormat {
           node.put("weekly", schedule.retention().weekly());
           node.put("monthly", schedule.retention().monthly());
           node.put("by_itself", entry.byItself());
+          if (entry.gaveUp()) {
+            node.put("gave_up", true);
+          }
           if (attempts.containsKey(stack)) {
             node.put("attempts", attempts.get(stack));
           }

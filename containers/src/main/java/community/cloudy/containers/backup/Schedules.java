@@ -90,9 +90,15 @@ public final class Schedules {
    * @param last when it last began, whether or not it succeeded
    * @param problem why the last run did not succeed; empty if it did
    * @param byItself whether the node chose it, and no person
+   * @param gaveUp whether the node went down during each attempt, so that it is not retried
    */
   public record Entry(
-      Schedule schedule, Optional<Instant> last, String problem, boolean byItself) {}
+      Schedule schedule, Optional<Instant> last, String problem, boolean byItself, boolean gaveUp) {
+    /** Makes one that was not given up. */
+    public Entry(Schedule schedule, Optional<Instant> last, String problem, boolean byItself) {
+      this(schedule, last, problem, byItself, false);
+    }
+  }
 
   /**
    * A stack with data that is not backed up by itself.
@@ -453,7 +459,7 @@ public final class Schedules {
     String stack = entry.schedule().stack();
     Instant begun = entry.last().orElse(Instant.EPOCH).truncatedTo(ChronoUnit.SECONDS);
     return !entry.problem().isEmpty()
-        && !entry.problem().equals(INTERRUPTED.toString())
+        && !entry.gaveUp()
         && retries.isDue(stack, begun, clock.instant())
         // Another try would only show again that the data are gone.
         && !saver.history(stack).isEmptiedSince(begun);
@@ -481,7 +487,7 @@ public final class Schedules {
     if (attempt > MOST_ATTEMPTS) {
       request(stack).change(any -> new Request(false));
       attempts.remove(stack);
-      mark(new Entry(entry.schedule(), begun, INTERRUPTED.toString(), entry.byItself()));
+      mark(new Entry(entry.schedule(), begun, INTERRUPTED.toString(), entry.byItself(), true));
       return;
     }
     attempts.put(stack, attempt);
