@@ -53,6 +53,11 @@ public final class CommonForm {
     return Stream.concat(folders.notes().stream(), variables.envFiles().notes().stream()).toList();
   }
 
+  /** Returns the notes on missing files that are made empty, which are not among {@link #notes}. */
+  public List<String> emptyFileNotes() {
+    return folders.emptyFileNotes();
+  }
+
   /** Returns files that others have within the Compose file, by their path in the folder. */
   public Map<String, byte[]> made() {
     folders.emptyFiles().forEach(file -> made.putIfAbsent(file, new byte[0]));

@@ -135,9 +135,11 @@ public final class HostFolders {
     return Optional.empty();
   }
 
-  /** Returns the note about a mounted file that is not there. */
-  public static String missingNote(String file) {
-    return file + " is missing: an empty file is made. Fill it in, and apply the stack.";
+  /** Returns a note for each of {@link #emptyFiles}. */
+  List<String> emptyFileNotes() {
+    return emptyFiles.stream()
+        .map(it -> it + " is missing: an empty file is made. Fill it in, and apply the stack.")
+        .toList();
   }
 
   private void demand(Path path, String target) {
@@ -145,8 +147,8 @@ public final class HostFolders {
         && FILE.matcher(path.toString()).matches()
         && FILE.matcher(target).matches()) {
       String name = folder.relativize(path).toString();
-      if (!isFile.test(name) && !isThere.test(path) && emptyFiles.add(name)) {
-        notes.add(missingNote(name));
+      if (!isFile.test(name) && !isThere.test(path)) {
+        emptyFiles.add(name);
       }
     }
   }

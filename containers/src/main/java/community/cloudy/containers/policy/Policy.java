@@ -177,7 +177,7 @@ public final class Policy {
 
   private static List<Refusal> unknown(Judgement judged) {
     return judged.refusals().stream()
-        .filter(refusal -> refusal.reason().equals(Findings.UNKNOWN.toString()))
+        .filter(refusal -> refusal.why().code().equals(Findings.UNKNOWN.code()))
         // Compose takes this one out when it succeeds.
         .filter(refusal -> !refusal.key().endsWith(".env_file"))
         .toList();

@@ -115,7 +115,8 @@ record NewVersions(
         refusals,
         resolved.run().filter(any -> refusals.isEmpty()),
         resolved.variables(),
-        resolved.notes());
+        resolved.emptyFileNotes(),
+        resolved.otherNotes());
   }
 
   StackFiles whole(String name, Journal journal, StackFiles given, Resolver.Resolved resolved) {

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * From what a person wrote to what is executed: a copy of the files is made where nobody else can
@@ -77,7 +78,12 @@ final class Resolver {
       List<Refusal> refusals,
       Optional<Yaml.Fields> run,
       List<Variable> variables,
-      List<String> notes) {
+      List<String> emptyFileNotes,
+      List<String> otherNotes) {
+    List<String> notes() {
+      return Stream.concat(otherNotes.stream(), emptyFileNotes.stream()).toList();
+    }
+
     /** Returns the text of what is executed, or throws the refusals. */
     String text() {
       return YamlWriter.write(run.orElseThrow(() -> new PolicyException(refusals)));
@@ -133,6 +139,7 @@ final class Resolver {
       ProjectFile project,
       MergedModel source,
       Variables variables,
+      List<String> emptyFileNotes,
       List<String> notes) {}
 
   private Prepared prepare(Scope scope, Written written) {
@@ -180,7 +187,7 @@ final class Resolver {
         .forEach(
             file ->
                 notes.add(Message.of("compose-file-not-merged", file, scope.stack()).toString()));
-    return new Prepared(files, project, source, variables, notes);
+    return new Prepared(files, project, source, variables, form.emptyFileNotes(), notes);
   }
 
   private static Map<String, String> before(Written written, String file) {
@@ -216,6 +223,7 @@ final class Resolver {
                 new MountedFiles(folder, reader)
                     .labelled(it, mounted -> StackFiles.NONE.with(mounted).hash())),
         prepared.variables().seen(),
+        prepared.emptyFileNotes(),
         notes);
   }
 

@@ -3,7 +3,6 @@ package community.cloudy.containers.stacks;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
-import community.cloudy.containers.compose.HostFolders;
 import community.cloudy.containers.data.DataEntry;
 import community.cloudy.containers.data.DataPlan;
 import community.cloudy.containers.data.Place;
@@ -21,7 +20,6 @@ import community.cloudy.containers.stacks.deploy.StackImages;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -202,15 +200,9 @@ final class Updates {
             resolved.run().ifPresent(it -> new StackNetworks(engine, name, it).requireExternal());
           }
           resolved.run().ifPresent(saving::judged);
-          List<String> notes = new ArrayList<>(resolved.notes());
-          if (resolved.run().isPresent() && saving.restoresFolder()) {
-            // The app's own files come with its data.
-            resolved
-                .files()
-                .content()
-                .keySet()
-                .forEach(it -> notes.remove(HostFolders.missingNote(it)));
-          }
+          // The app's own files come with its data.
+          boolean getsFiles = resolved.run().isPresent() && saving.restoresFolder();
+          List<String> notes = getsFiles ? resolved.otherNotes() : resolved.notes();
           notes.forEach(progress::note);
           Journal known = adopted.withWhatOthersMade(name, journal, by, progress);
           Yaml.Fields model = Deployment.model(resolved.text());

@@ -185,7 +185,7 @@ final class CommonFormTest {
     assertThat(service("volumes: ['./app.conf:/etc/app.conf']")).contains("./app.conf");
 
     assertThat(form.made()).containsOnlyKeys("app.conf");
-    assertThat(form.notes()).singleElement().asString().startsWith("app.conf is missing");
+    assertThat(form.emptyFileNotes()).singleElement().asString().startsWith("app.conf is missing");
   }
 
   @Test

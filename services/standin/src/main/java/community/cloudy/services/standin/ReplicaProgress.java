@@ -1,6 +1,7 @@
 package community.cloudy.services.standin;
 
 import community.cloudy.base.Message;
+import community.cloudy.containers.CodedProgress;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.TransferMeter;
 import java.io.FilterInputStream;
@@ -29,8 +30,9 @@ final class ReplicaProgress {
     total = bytes;
     done = 0;
     // A quick transfer says nothing: the other node would show it for a minute.
-    meter =
-        new TransferMeter((step, moved, all) -> text = step.equals(STEP.toString()) ? "" : step);
+    CodedProgress shown =
+        (step, moved, all) -> text = step.code().equals(STEP.code()) ? "" : step.toString();
+    meter = new TransferMeter(shown);
   }
 
   InputStream counting(InputStream content) {
