@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import community.cloudy.auth.Role;
+import community.cloudy.base.Message;
 import community.cloudy.services.spi.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -27,10 +28,24 @@ public record Redaction(boolean applies) {
       Pattern.compile(
           "com\\.docker\\.compose\\.(project|service|volume|network)|cloudy\\.service\\.(type|name|port)");
 
-  /** What stands before the output of a program in the node's messages. */
+  /**
+   * What stands before the output of a program in the node's messages: the current phrases,
+   * Compose's own, and those that releases stored.
+   */
   private static final Pattern QUOTE =
       Pattern.compile(
-          "It wrote last:|Its health check said:|Compose says:|container is unhealthy:");
+          String.join(
+              "|",
+              beforeOutput(Message.of("quoted-log", HIDDEN)),
+              beforeOutput(Message.of("quoted-health-check", HIDDEN)),
+              beforeOutput(Message.of("compose-says", HIDDEN)),
+              "container is unhealthy:",
+              "It wrote last:|Its health check said:|Compose says:"));
+
+  private static String beforeOutput(Message quote) {
+    String text = quote.toString();
+    return Pattern.quote(text.substring(0, text.indexOf(HIDDEN)).strip());
+  }
 
   /** Returns the one for a caller. */
   public static Redaction of(Caller caller) {
@@ -69,7 +84,7 @@ public record Redaction(boolean applies) {
       return answer;
     }
     byte[] body = reply.body().array();
-    return QUOTE.matcher(new String(body, StandardCharsets.ISO_8859_1)).find()
+    return QUOTE.matcher(new String(body, StandardCharsets.UTF_8)).find()
         ? reply.withBody(Json.write(cut(Json.read(body))))
         : reply;
   }
