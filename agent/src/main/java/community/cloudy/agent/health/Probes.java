@@ -3,7 +3,7 @@ package community.cloudy.agent.health;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.timing.Recurring;
 import community.cloudy.base.TaskQueue;
-import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.base.Workers;
 import community.cloudy.services.spi.Subject;
 import community.cloudy.services.spi.Subject.Kind;
 import java.time.Duration;
@@ -94,7 +94,7 @@ public final class Probes implements AutoCloseable {
 
   @Override
   public void close() {
-    workers.shutdownNow();
-    DaemonThreads.awaitEnd(workers, 1, () -> {});
+    // Briefly, because a probe of a silent server ignores the interrupt.
+    Workers.close(workers, () -> {}, Duration.ofSeconds(1));
   }
 }

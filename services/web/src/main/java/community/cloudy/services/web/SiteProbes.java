@@ -127,6 +127,6 @@ final class SiteProbes implements AutoCloseable {
 
   @Override
   public void close() {
-    worker.shutdownNow();
+    worker.close();
   }
 }
