@@ -7,11 +7,10 @@ import community.cloudy.base.Message;
 import community.cloudy.base.TaskQueue;
 import community.cloudy.base.state.StateFile;
 import community.cloudy.base.state.StateFormat;
-import community.cloudy.gossip.serf.HostAddress;
+import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.SocketException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -180,11 +179,8 @@ public final class Alerts implements AutoCloseable {
   }
 
   private static boolean isStillHere(String known) {
-    try {
-      return HostAddress.all().stream().anyMatch(it -> it.address().getHostAddress().equals(known));
-    } catch (SocketException e) {
-      return false;
-    }
+    return HostNetwork.current().addresses().stream()
+        .anyMatch(it -> it.address().getHostAddress().equals(known));
   }
 
   private void tell(URI place, Map<String, Message> now, Map<String, Outcome> outcomes) {

@@ -3,10 +3,9 @@ package community.cloudy.agent.api;
 import community.cloudy.agent.api.call.ApiException;
 import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.base.Message;
-import community.cloudy.gossip.serf.HostAddress;
+import community.cloudy.containers.network.HostNetwork;
+import java.io.IOException;
 import java.net.InetAddress;
-import java.net.SocketException;
-import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -15,19 +14,19 @@ import java.util.function.Supplier;
  */
 final class ContainerGate {
 
-  private final Supplier<List<HostAddress>> addresses;
+  private final Supplier<HostNetwork> network;
 
-  /** Asks {@code addresses}, at every call, what this machine has. */
-  ContainerGate(Supplier<List<HostAddress>> addresses) {
-    this.addresses = addresses;
+  /** Asks {@code network}, at every call, what this machine has. */
+  ContainerGate(Supplier<HostNetwork> network) {
+    this.network = network;
   }
 
-  /** Returns what this machine has now. */
-  static List<HostAddress> ofThisMachine() {
+  /** Returns what this machine has now, or else what it last had. */
+  static HostNetwork ofThisMachine() {
     try {
-      return HostAddress.all();
-    } catch (SocketException e) {
-      return List.of();
+      return HostNetwork.read();
+    } catch (IOException e) {
+      return HostNetwork.current();
     }
   }
 
@@ -40,8 +39,7 @@ final class ContainerGate {
     if (caller.isLoopbackAddress()) {
       return;
     }
-    if (addresses.get().stream()
-        .anyMatch(own -> HostAddress.isDockerBridge(own.link()) && own.isNextTo(caller))) {
+    if (network.get().isDocker(caller)) {
       throw new ApiException(ProblemCode.FORBIDDEN, Message.of("api-closed-to-containers"));
     }
   }

@@ -5,10 +5,10 @@ import community.cloudy.agent.config.GossipConfig;
 import community.cloudy.agent.events.EventLog;
 import community.cloudy.agent.revocation.Revocations;
 import community.cloudy.auth.Secret;
+import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.gossip.discovery.Discovery;
 import community.cloudy.gossip.discovery.DiscoveryConfig;
 import community.cloudy.gossip.discovery.catalogue.Dads;
-import community.cloudy.gossip.serf.HostAddress;
 import community.cloudy.gossip.serf.KeyReport;
 import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.OwnAddress;
@@ -26,7 +26,6 @@ import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.SocketException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -184,23 +183,18 @@ public final class SerfCommunity implements Community {
     if (!gossip.bind().host().equals("0.0.0.0")) {
       return gossip.bind();
     }
-    try {
-      List<HostAddress> all = HostAddress.all();
-      Set<Boolean> isIpv6 =
-          all.stream()
-              .filter(
-                  it -> it.use() == HostAddress.Use.OTHERS || it.use() == HostAddress.Use.TUNNEL)
-              .map(it -> it.address() instanceof Inet6Address)
-              .collect(Collectors.toSet());
-      boolean needsKey = !gossip.keys().isEmpty() && gossip.verifyIncoming();
-      // Loopback counts, because the other addresses may come after the start.
-      boolean supportsIpv6 = all.stream().anyMatch(it -> it.address() instanceof Inet6Address);
-      return (needsKey ? supportsIpv6 : isIpv6.equals(Set.of(true)))
-          ? new HostPort("::", gossip.bind().port())
-          : gossip.bind();
-    } catch (SocketException e) {
-      return gossip.bind();
-    }
+    HostNetwork host = HostNetwork.current();
+    Set<Boolean> isIpv6 =
+        host.reachable().stream()
+            .map(it -> it.address() instanceof Inet6Address)
+            .collect(Collectors.toSet());
+    boolean needsKey = !gossip.keys().isEmpty() && gossip.verifyIncoming();
+    // Loopback counts, because the other addresses may come after the start.
+    boolean supportsIpv6 =
+        host.addresses().stream().anyMatch(it -> it.address() instanceof Inet6Address);
+    return (needsKey ? supportsIpv6 : isIpv6.equals(Set.of(true)))
+        ? new HostPort("::", gossip.bind().port())
+        : gossip.bind();
   }
 
   /** Tells whether the configured tags fit beside those that the node sets itself. */

@@ -4,8 +4,8 @@ import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.Protocol;
 import community.cloudy.containers.engine.PublishedPort;
+import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.gossip.serf.HostAddress;
-import community.cloudy.services.spi.HostNetwork;
 import community.cloudy.settings.Hosts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -47,7 +47,7 @@ final class HouseholdPorts implements AutoCloseable {
   void follow(InetAddress own) {
     try {
       keep(
-          HostNetwork.read().homesBeside(own).stream()
+          HostNetwork.current().homesBeside(own).stream()
               .flatMap(
                   lan ->
                       published(own)

@@ -8,14 +8,15 @@ import community.cloudy.containers.apps.NodeValues;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.Network;
+import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.gossip.serf.HostAddress;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -98,8 +98,10 @@ final class MailRelay implements AutoCloseable {
     try {
       String link = bridge.options().getOrDefault("com.docker.network.bridge.name", "docker0");
       InetAddress address =
-          Stream.ofNullable(NetworkInterface.getByName(link))
-              .flatMap(NetworkInterface::inetAddresses)
+          HostNetwork.read()
+              .assigned()
+              .filter(it -> it.link().equals(link))
+              .map(HostAddress::address)
               .filter(Inet4Address.class::isInstance)
               .findFirst()
               .orElseThrow(() -> new IOException(link + " has no address"));

@@ -2,11 +2,10 @@ package community.cloudy.agent.health;
 
 import community.cloudy.agent.community.Community;
 import community.cloudy.agent.config.GossipConfig;
+import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.gossip.serf.HostAddress;
 import community.cloudy.gossip.serf.OwnAddress;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.util.Map;
 import java.util.Optional;
 
@@ -29,44 +28,23 @@ public record AddressCheck(Community community, GossipConfig config) {
 
   /** An address given by gossip.advertise may be another machine's: a router's that forwards. */
   private boolean isGone(InetAddress address) {
-    try {
-      return config.advertise().isEmpty()
-          // All of 127.0.0.0/8 is this machine's, though the interface lists one address.
-          && !address.isLoopbackAddress()
-          && NetworkInterface.getByInetAddress(address) == null;
-    } catch (SocketException e) {
-      return false;
-    }
+    return config.advertise().isEmpty() && !HostNetwork.current().isOwn(address);
   }
 
   /**
    * Tells whether a link to other machines is up. A tunnel stays up when the link below it is gone.
    */
   static boolean hasNetwork() {
-    try {
-      return HostAddress.all().stream()
-          .anyMatch(it -> it.use() == HostAddress.Use.OTHERS || it.outward());
-    } catch (SocketException e) {
-      // Java also throws if no interface has an address.
-      return false;
-    }
+    return HostNetwork.current().addresses().stream()
+        .anyMatch(it -> it.use() == HostAddress.Use.OTHERS || it.outward());
   }
 
   /** Returns a link that has an address but no connection, as when its cable is out. */
   static Optional<String> deadLink() {
-    try {
-      for (NetworkInterface link : NetworkInterface.networkInterfaces().toList()) {
-        if (!link.isUp()
-            && !link.isLoopback()
-            && !HostAddress.isForContainers(link.getName())
-            && link.inetAddresses().findAny().isPresent()) {
-          return Optional.of(link.getName());
-        }
-      }
-      return Optional.empty();
-    } catch (SocketException e) {
-      return Optional.empty();
-    }
+    return HostNetwork.current().down().stream()
+        .filter(it -> !it.address().isLoopbackAddress() && !HostAddress.isForContainers(it.link()))
+        .map(HostAddress::link)
+        .findFirst();
   }
 
   /** Returns it in English. */

@@ -50,7 +50,7 @@ record CommunityNetworks(List<Network> networks, Supplier<InetAddress> address) 
 
   private boolean refuses(ClientNetworks list, InetAddress own) {
     return !own.isLoopbackAddress()
-        && !own.isSiteLocalAddress()
+        && !Network.isInternal(own)
         && served(list).noneMatch(it -> it.holds(own));
   }
 

@@ -13,6 +13,7 @@ import community.cloudy.containers.activation.ContainerService;
 import community.cloudy.containers.backup.DiskFloor;
 import community.cloudy.containers.engine.ContainerRequest;
 import community.cloudy.containers.engine.ImageSource;
+import community.cloudy.containers.network.NetworkWatch;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
@@ -91,7 +92,6 @@ record HostContext(
       Supplier<String> title,
       Supplier<InetAddress> address,
       Supplier<InetAddress> listenAddress,
-      NetworkWatch network,
       Catalogue catalogue,
       People people,
       Optional<ContainerHost> containers,
@@ -134,7 +134,9 @@ record HostContext(
 
   @Override
   public Cancellable onNetworkChange(Runnable listener) {
-    return workers.register(shared.network().onChange(workers.tracked(listener)));
+    // On the modules' threads, so that a slow plug-in does not keep the news from gossip.
+    Runnable tracked = workers.tracked(listener);
+    return workers.register(NetworkWatch.onChange(() -> shared.timer().execute(tracked))::close);
   }
 
   @Override

@@ -169,7 +169,6 @@ public final class ModuleHost implements AutoCloseable {
             community::title,
             community::address,
             community::listenAddress,
-            NetworkWatch.start(host.timer),
             host.catalogue,
             new HostPeople(people, ldap),
             containers,

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.community.Community;
 import community.cloudy.agent.community.GossipPort;
 import community.cloudy.agent.modules.HostPeers;
+import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.gossip.discovery.witness.Addresses;
 import community.cloudy.gossip.serf.wire.Bytes;
 import community.cloudy.services.spi.json.Json;
@@ -15,7 +16,6 @@ import community.cloudy.settings.Hosts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.charset.StandardCharsets;
@@ -133,7 +133,7 @@ final class ReachProtocol {
       Set<NetworkPort> open = new HashSet<>();
       try {
         // Two homes can have the same private address: this node must not answer for the other.
-        boolean isOwn = !target.equals(seen) && NetworkInterface.getByInetAddress(target) != null;
+        boolean isOwn = !target.equals(seen) && HostNetwork.read().find(target).isPresent();
         if (!isOwn && sent(token, new InetSocketAddress(target, gossip))) {
           open.addAll(PortProbe.open(target, ports));
         }

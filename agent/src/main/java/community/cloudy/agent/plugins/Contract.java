@@ -44,6 +44,7 @@ final class Contract {
           OURS + "containers.backup.Retention",
           OURS + "containers.backup.SavedStack",
           OURS + "containers.data.Changes",
+          OURS + "containers.network.HostNetwork",
           OURS + "containers.policy.Grant",
           OURS + "containers.stacks.Obstacle",
           OURS + "gossip.serf.DaemonThreads",

@@ -5,10 +5,9 @@ import community.cloudy.agent.identity.Identity;
 import community.cloudy.agent.identity.MachineName;
 import community.cloudy.agent.identity.NodeName;
 import community.cloudy.base.Message;
+import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.gossip.serf.HostAddress;
-import community.cloudy.gossip.serf.HostAddress.Use;
 import java.net.Inet4Address;
-import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,15 +75,10 @@ public record Surroundings(
   /** Returns the machine's addresses as {@link #addresses} has them, and looks for nothing else. */
   public static Map<String, String> ownAddresses() {
     Map<String, String> addresses = new TreeMap<>();
-    try {
-      for (HostAddress each : HostAddress.all()) {
-        boolean useful = each.use() == Use.OTHERS || each.use() == Use.TUNNEL;
-        if (useful && each.address() instanceof Inet4Address) {
-          addresses.putIfAbsent(each.link(), each.address().getHostAddress());
-        }
+    for (HostAddress each : HostNetwork.current().reachable()) {
+      if (each.address() instanceof Inet4Address) {
+        addresses.putIfAbsent(each.link(), each.address().getHostAddress());
       }
-    } catch (SocketException e) {
-      return addresses;
     }
     return addresses;
   }

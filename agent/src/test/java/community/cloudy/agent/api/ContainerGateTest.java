@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import community.cloudy.agent.api.call.ApiException;
+import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.gossip.serf.HostAddress;
 import java.net.InetAddress;
 import java.util.List;
@@ -20,7 +21,7 @@ final class ContainerGateTest {
   private static ContainerGate gate(String through, String own, int prefix) throws Exception {
     HostAddress at =
         new HostAddress(through, address(own), prefix, HostAddress.Use.CONTAINERS, false);
-    return new ContainerGate(() -> List.of(at));
+    return new ContainerGate(() -> new HostNetwork(List.of(at), List.of()));
   }
 
   @ParameterizedTest
@@ -57,7 +58,7 @@ final class ContainerGateTest {
 
   @Test
   void seesTheLoopbackOfThisMachine() {
-    assertThat(ContainerGate.ofThisMachine())
+    assertThat(ContainerGate.ofThisMachine().addresses())
         .anyMatch(own -> own.address().isLoopbackAddress() && own.prefix() > 0);
   }
 }

@@ -2,6 +2,7 @@ package community.cloudy.agent.community;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.gossip.serf.HostAddress;
 import community.cloudy.settings.Hosts;
 import community.cloudy.settings.Network;
@@ -20,7 +21,8 @@ final class NodeAddressTest {
 
   private static Stream<String> allowed(String... networks) {
     AddressFilter filter =
-        new AddressFilter(Stream.of(networks).map(Network::parse).toList(), LINKS);
+        new AddressFilter(
+            Stream.of(networks).map(Network::parse).toList(), new HostNetwork(LINKS, List.of()));
     return Stream.of(
             "127.0.0.1 ::1 0.0.0.0 169.254.1.1 fe80::1 224.0.0.1 172.17.0.2",
             "192.168.1.51 10.1.2.3 fd00::1 203.0.113.1")

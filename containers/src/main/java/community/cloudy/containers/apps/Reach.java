@@ -2,10 +2,10 @@ package community.cloudy.containers.apps;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
-import community.cloudy.gossip.serf.HostAddress;
+import community.cloudy.containers.network.HostNetwork;
+import community.cloudy.settings.Network;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.Set;
 
@@ -54,15 +54,13 @@ public record Reach(Set<String> allowed) {
    */
   public InetAddress resolvePublic(String host) {
     InetAddress address = resolve(host);
-    boolean isUniqueLocal =
-        address.getAddress().length == 16 && (address.getAddress()[0] & 0xfe) == 0xfc;
-    if ((address.isSiteLocalAddress() || isUniqueLocal) && !allowed.contains(host)) {
+    if (Network.isInternal(address) && !allowed.contains(host)) {
       throw new AppException(RefusedException.Code.INVALID, Message.of("address-not-public", host));
     }
     return address;
   }
 
-  private static void check(String name, InetAddress address) throws SocketException {
+  private static void check(String name, InetAddress address) throws IOException {
     if (address.isLoopbackAddress()
         || address.isLinkLocalAddress()
         || address.isAnyLocalAddress()
@@ -74,12 +72,9 @@ public record Reach(Set<String> allowed) {
     }
   }
 
-  private static boolean isThisNode(InetAddress address) throws SocketException {
-    return HostAddress.all().stream()
-        .anyMatch(
-            own ->
-                own.address().equals(address)
-                    || (HostAddress.isForContainers(own.link()) && own.isNextTo(address)));
+  private static boolean isThisNode(InetAddress address) throws IOException {
+    HostNetwork host = HostNetwork.read();
+    return host.isOwn(address) || host.isContainer(address);
   }
 
   /** Reaches nothing special. */

@@ -4,11 +4,11 @@ import community.cloudy.base.state.StateFile;
 import community.cloudy.containers.engine.Availability;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.ImageReference;
+import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.containers.stacks.ImagePin;
 import community.cloudy.containers.stacks.Stacks;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -112,7 +112,7 @@ public final class ImageEvidence {
     }
     try {
       InetAddress address = InetAddress.getByName(registry.replaceFirst(":.*", ""));
-      return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+      return HostNetwork.read().isOwn(address);
     } catch (IOException e) {
       return true;
     }

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -55,22 +56,42 @@ public record HostAddress(String link, InetAddress address, int prefix, Use use,
    * @throws SocketException if the system does not list them
    */
   public static List<HostAddress> all() throws SocketException {
+    return list(any -> {});
+  }
+
+  /**
+   * Returns the same as {@link #all}, and passes the addresses of the other links to {@code down}.
+   *
+   * @throws SocketException if the system does not list them
+   */
+  public static List<HostAddress> list(Consumer<HostAddress> down) throws SocketException {
     List<String> outward = defaultRoutes();
     List<HostAddress> all = new ArrayList<>();
     for (NetworkInterface link : NetworkInterface.networkInterfaces().toList()) {
-      if (link.isUp()) {
-        for (InterfaceAddress each : link.getInterfaceAddresses()) {
-          all.add(
-              new HostAddress(
-                  link.getName(),
-                  withoutZone(each.getAddress()),
-                  each.getNetworkPrefixLength(),
-                  use(link.getName(), each.getAddress()),
-                  outward.contains(link.getName())));
-        }
+      Consumer<HostAddress> sink = isUp(link) ? all::add : down;
+      for (InterfaceAddress each : link.getInterfaceAddresses()) {
+        sink.accept(
+            new HostAddress(
+                link.getName(),
+                withoutZone(each.getAddress()),
+                each.getNetworkPrefixLength(),
+                use(link.getName(), each.getAddress()),
+                outward.contains(link.getName())));
       }
     }
     return all;
+  }
+
+  private static boolean isUp(NetworkInterface link) throws SocketException {
+    try {
+      return link.isUp();
+    } catch (SocketException e) {
+      // A container's link can vanish between the listing and this question.
+      if (NetworkInterface.getByName(link.getName()) == null) {
+        return false;
+      }
+      throw e;
+    }
   }
 
   /**

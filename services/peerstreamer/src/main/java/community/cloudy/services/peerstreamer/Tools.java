@@ -2,15 +2,15 @@ package community.cloudy.services.peerstreamer;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
+import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.containers.process.Command;
+import community.cloudy.gossip.serf.HostAddress;
 import community.cloudy.services.peerstreamer.PeerstreamerSettings.Engine;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.workload.Account;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -206,13 +206,9 @@ record Tools(PeerstreamerSettings settings, InetAddress address, Path media) {
     if (settings.networkInterface().isPresent()) {
       return settings.networkInterface().get();
     }
-    try {
-      NetworkInterface found = NetworkInterface.getByInetAddress(address);
-      if (found != null) {
-        return found.getName();
-      }
-    } catch (SocketException e) {
-      // As if there were none.
+    Optional<HostAddress> found = HostNetwork.current().find(address);
+    if (found.isPresent()) {
+      return found.get().link();
     }
     throw new ServiceException(
         Code.INVALID, Message.of("interface-not-found", address.getHostAddress()));

@@ -2,6 +2,7 @@ package community.cloudy.services.peerstreamer;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
+import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.services.peerstreamer.Channel.Origin;
@@ -17,7 +18,6 @@ import community.cloudy.services.spi.render.Rights;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -100,11 +100,9 @@ final class Watching implements Carried.Work {
   }
 
   /** Returns the address that others know this node by, or any where only its router has that. */
-  private InetAddress from() throws IOException {
+  private InetAddress from() {
     InetAddress own = context.address();
-    return NetworkInterface.getByInetAddress(own) == null
-        ? new InetSocketAddress(0).getAddress()
-        : own;
+    return HostNetwork.current().find(own).isEmpty() ? new InetSocketAddress(0).getAddress() : own;
   }
 
   private ServiceException lost(IOException e) {

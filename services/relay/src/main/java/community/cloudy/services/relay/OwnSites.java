@@ -1,11 +1,10 @@
 package community.cloudy.services.relay;
 
+import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.gossip.serf.HostAddress;
 import community.cloudy.settings.Network;
 import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -44,26 +43,12 @@ record OwnSites(InetAddress address, Optional<InetAddress> bridge) {
         .collect(Collectors.toSet());
   }
 
-  /** Includes bridges without a running container, which {@link HostAddress#all} leaves out. */
+  /** Includes bridges without a running container. */
   private static Stream<HostAddress> bridges() {
-    try {
-      return NetworkInterface.networkInterfaces()
-          .filter(link -> HostAddress.isForContainers(link.getName()))
-          .flatMap(
-              link ->
-                  link.getInterfaceAddresses().stream()
-                      .filter(it -> it.getAddress() instanceof Inet4Address)
-                      .map(
-                          it ->
-                              new HostAddress(
-                                  link.getName(),
-                                  it.getAddress(),
-                                  it.getNetworkPrefixLength(),
-                                  HostAddress.Use.CONTAINERS,
-                                  false)));
-    } catch (SocketException e) {
-      return Stream.empty();
-    }
+    return HostNetwork.current()
+        .assigned()
+        .filter(
+            it -> HostAddress.isForContainers(it.link()) && it.address() instanceof Inet4Address);
   }
 
   /**

@@ -1,9 +1,8 @@
 package community.cloudy.services.spi;
 
+import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.util.List;
 
 /**
@@ -22,7 +21,7 @@ public record Entrance(InetAddress address, boolean isOwn) {
    */
   public static Entrance of(InetAddress own, List<InetAddress> listen) {
     boolean everywhere = listen.isEmpty() || listen.stream().anyMatch(a -> a.isAnyLocalAddress());
-    if (everywhere || listen.contains(own) || !isHere(own)) {
+    if (everywhere || listen.contains(own) || !HostNetwork.hasAddress(own)) {
       return new Entrance(own, true);
     }
     return listen.stream()
@@ -42,15 +41,7 @@ public record Entrance(InetAddress address, boolean isOwn) {
    * host has to have it; what a router leads here need not be reached from inside.
    */
   public boolean isTelling() {
-    return !address.equals(InetAddress.getLoopbackAddress()) && isHere(address);
-  }
-
-  private static boolean isHere(InetAddress address) {
-    try {
-      return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
-    } catch (SocketException e) {
-      return false;
-    }
+    return !address.equals(InetAddress.getLoopbackAddress()) && HostNetwork.hasAddress(address);
   }
 
   /** Returns {@code endpoint}, whose host is empty, as it is to be announced. */

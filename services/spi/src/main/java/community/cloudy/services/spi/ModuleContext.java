@@ -45,8 +45,8 @@ public interface ModuleContext {
   }
 
   /**
-   * Calls {@code listener} within seconds after {@link community.cloudy.services.spi.HostNetwork}
-   * has changed; it must be quick.
+   * Calls {@code listener} within seconds after {@link
+   * community.cloudy.containers.network.HostNetwork} has changed; it must be quick.
    *
    * @return ends the calls
    */

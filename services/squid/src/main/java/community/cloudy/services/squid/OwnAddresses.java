@@ -1,8 +1,9 @@
 package community.cloudy.services.squid;
 
+import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.gossip.serf.HostAddress;
+import community.cloudy.settings.Network;
 import java.net.InetAddress;
-import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,8 +11,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * This node's addresses and the networks of its containers, sorted.
@@ -20,18 +19,11 @@ import org.slf4j.LoggerFactory;
  * @param containers networks of bridges that the container engine has made
  */
 record OwnAddresses(Set<String> addresses, Set<String> containers) {
-  private static final Logger log = LoggerFactory.getLogger(OwnAddresses.class);
-  private static final String DOCKER = "172.17.";
+
   private static final int LAST_HOST = 0xffff;
 
-  /** Looks at the network interfaces. */
   static OwnAddresses now() {
-    try {
-      return of(HostAddress.all());
-    } catch (SocketException e) {
-      log.warn("Could not look at the network interfaces: {}", e.getMessage());
-      return of(List.of());
-    }
+    return of(HostNetwork.current().addresses());
   }
 
   static OwnAddresses of(List<HostAddress> all) {
@@ -42,7 +34,7 @@ record OwnAddresses(Set<String> addresses, Set<String> containers) {
       own.addresses.add(text);
       if (HostAddress.isForContainers(each.link())) {
         own.containers.add(text + "/" + each.prefix());
-      } else if (text.startsWith(DOCKER)) {
+      } else if (Network.DOCKER_DEFAULT.holds(each.address())) {
         inDefaultNetwork.add(ByteBuffer.wrap(each.address().getAddress()).getInt() & LAST_HOST);
       }
     }
@@ -56,7 +48,7 @@ record OwnAddresses(Set<String> addresses, Set<String> containers) {
    */
   private static List<String> defaultNetworkWithout(SortedSet<Integer> hosts) {
     if (hosts.isEmpty()) {
-      return List.of(DOCKER + "0.0/16");
+      return List.of(Network.DOCKER_DEFAULT.cidr());
     }
     List<String> ranges = new ArrayList<>();
     int first = 0;
@@ -70,7 +62,8 @@ record OwnAddresses(Set<String> addresses, Set<String> containers) {
   }
 
   private static String inDefaultNetwork(int host) {
-    return DOCKER + (host >> 8) + "." + (host & 0xff);
+    byte[] base = Network.DOCKER_DEFAULT.base().getAddress();
+    return (base[0] & 0xff) + "." + (base[1] & 0xff) + "." + (host >> 8) + "." + (host & 0xff);
   }
 
   private static String text(InetAddress address) {

@@ -10,8 +10,13 @@ import java.util.List;
  * it read ours.
  */
 final class ChronyLine {
-  static final List<String> PRIVATE =
-      List.of("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "fc00::/7");
+  static final List<Network> PRIVATE =
+      List.of(
+          Network.COMMUNITY,
+          Network.MIXED_USE,
+          Network.HOME_ROUTERS,
+          Network.parse("100.64.0.0/10"),
+          Network.UNIQUE_LOCAL);
 
   private ChronyLine() {}
 
@@ -23,7 +28,7 @@ final class ChronyLine {
     line.addAll(List.of("pidfile " + pid, "cmdport 0", "bindcmdaddress /"));
     line.addAll(List.of("port " + settings.port(), "allow 127.0.0.0/8"));
     (settings.networks().isEmpty()
-            ? PRIVATE
+            ? PRIVATE.stream().map(Network::cidr).toList()
             : settings.networks().stream().map(Network::cidr).toList())
         .forEach(network -> line.add("allow " + network));
     if (settings.battery()) { // Of several such boxes, one leads.

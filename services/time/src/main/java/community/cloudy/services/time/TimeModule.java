@@ -14,7 +14,6 @@ import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceModule;
 import community.cloudy.services.spi.cli.Terminal;
-import community.cloudy.settings.Network;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,8 +70,7 @@ public final class TimeModule implements ServiceModule<TimeSettings, Chrony> {
 
   @Override
   public Optional<ClientNetworks> clientNetworks() {
-    return Optional.of(
-        new ClientNetworks("/networks", ChronyLine.PRIVATE.stream().map(Network::parse).toList()));
+    return Optional.of(new ClientNetworks("/networks", ChronyLine.PRIVATE));
   }
 
   @Override

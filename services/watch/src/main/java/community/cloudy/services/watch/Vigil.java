@@ -1,6 +1,7 @@
 package community.cloudy.services.watch;
 
 import community.cloudy.base.Message;
+import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.store.Sha256;
 import community.cloudy.services.spi.ModuleContext;
@@ -11,7 +12,6 @@ import community.cloudy.services.watch.Routes.Cause;
 import community.cloudy.services.watch.Wards.Ward;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -281,7 +281,7 @@ final class Vigil {
       if (address.isLoopbackAddress()
           || address.isAnyLocalAddress()
           || address.isLinkLocalAddress()
-          || NetworkInterface.getByInetAddress(address) != null) {
+          || HostNetwork.read().isOwn(address)) {
         throw new IOException("the address is one of this box or of its link alone");
       }
     }

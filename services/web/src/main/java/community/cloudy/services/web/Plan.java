@@ -3,8 +3,8 @@ package community.cloudy.services.web;
 import community.cloudy.base.Message;
 import community.cloudy.containers.access.AccessStore;
 import community.cloudy.containers.activation.ContainerService;
+import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
-import community.cloudy.services.spi.HostNetwork;
 import community.cloudy.services.spi.Labels;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.ServiceException;
@@ -257,7 +257,8 @@ final class Plan {
   private Optional<Home> home(HomeSettings settings, Sites sites, Lodgers.Served rules) {
     Optional<HomeNetwork> network =
         settings.enabled()
-            ? HomeNetwork.of(settings, HostNetwork.read(), context.listenAddress(), context.node())
+            ? HomeNetwork.of(
+                settings, HostNetwork.current(), context.listenAddress(), context.node())
             : Optional.empty();
     Set<String> ids = new TreeSet<>();
     Set<String> direct = new TreeSet<>();

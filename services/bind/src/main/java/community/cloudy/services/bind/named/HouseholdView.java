@@ -1,9 +1,9 @@
 package community.cloudy.services.bind.named;
 
+import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.gossip.serf.HostAddress;
 import community.cloudy.services.bind.settings.BindSettings;
 import community.cloudy.services.spi.Catalogue;
-import community.cloudy.services.spi.HostNetwork;
 import community.cloudy.services.spi.Labels;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.carry.Delegation;
@@ -35,7 +35,7 @@ public record HouseholdView(String zone, HostAddress lan, Map<String, InetAddres
     if (!settings.catalogue().enabled() || context.address().isLoopbackAddress()) {
       return Optional.empty();
     }
-    HostNetwork host = HostNetwork.read();
+    HostNetwork host = HostNetwork.current();
     return host.addresses().stream()
         .filter(it -> it.use() == HostAddress.Use.OTHERS && !it.isNextTo(context.address()))
         .filter(

@@ -174,11 +174,11 @@ public record BindSettings(
   public static final List<Network> PRIVATE =
       List.of(
           Network.parse("127.0.0.0/8"),
-          Network.parse("10.0.0.0/8"),
-          Network.parse("172.16.0.0/12"),
-          Network.parse("192.168.0.0/16"),
+          Network.COMMUNITY,
+          Network.MIXED_USE,
+          Network.HOME_ROUTERS,
           Network.parse("::1"),
-          Network.parse("fc00::/7"),
+          Network.UNIQUE_LOCAL,
           Network.parse("fe80::/10"));
 
   /** Checks what one key cannot know of another. */

@@ -1,6 +1,6 @@
 package community.cloudy.services.images.door;
 
-import community.cloudy.gossip.serf.HostAddress;
+import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.services.images.fetch.Fetcher;
 import community.cloudy.services.images.fetch.Transfer;
 import community.cloudy.services.images.fetch.Wanted;
@@ -9,11 +9,8 @@ import community.cloudy.services.images.store.BlobStore;
 import community.cloudy.services.images.store.Digest;
 import community.cloudy.services.spi.web.Exchange;
 import community.cloudy.services.spi.web.Listener;
-import community.cloudy.settings.Network;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,13 +99,7 @@ public final class LibraryDoor implements Listener.Handler {
   }
 
   /** Tells whether somebody is on this machine, or in one of its owner's containers. */
-  private static boolean isHere(InetAddress address) throws SocketException {
-    return address.isLoopbackAddress()
-        || NetworkInterface.networkInterfaces()
-            .filter(one -> HostAddress.isDockerBridge(one.getName()))
-            .filter(one -> !one.getName().startsWith(HostAddress.TENANT_BRIDGE))
-            .flatMap(one -> one.getInterfaceAddresses().stream())
-            .map(one -> new Network(one.getAddress(), one.getNetworkPrefixLength()))
-            .anyMatch(network -> network.holds(address));
+  private static boolean isHere(InetAddress address) throws IOException {
+    return address.isLoopbackAddress() || HostNetwork.read().isOwnersContainer(address);
   }
 }

@@ -2,13 +2,12 @@ package community.cloudy.services.spi.peer;
 
 import community.cloudy.base.http.HttpConnection;
 import community.cloudy.base.http.HttpReply;
+import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.services.spi.web.StallTimeout;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
 import java.net.Socket;
-import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Optional;
@@ -89,11 +88,7 @@ public final class PeerConnection implements AutoCloseable {
 
   /** Tells whether this host has lost the address that the connection comes from. */
   boolean hasLostSource() {
-    try {
-      return NetworkInterface.getByInetAddress(tcp.getLocalAddress()) == null;
-    } catch (SocketException e) {
-      return false;
-    }
+    return !HostNetwork.hasAddress(tcp.getLocalAddress());
   }
 
   /** Closes the TCP socket: closing TLS would wait for a blocked writer. */

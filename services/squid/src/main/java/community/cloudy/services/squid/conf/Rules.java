@@ -28,7 +28,8 @@ final class Rules {
           "::1",
           "fe80::/10",
           "ff00::/8");
-  private static final List<String> HOMES = List.of("192.168.0.0/16", "172.16.0.0/12");
+  private static final List<String> HOMES =
+      Network.POSSIBLE_HOMES.stream().map(Network::cidr).toList();
 
   private final SquidSettings settings;
   private final Surroundings around;

@@ -30,8 +30,8 @@ public record PacScript(int port, List<Place> direct, List<InetSocketAddress> ot
               ".home.arpa",
               "127.0.0.0/8",
               "169.254.0.0/16",
-              "172.16.0.0/12",
-              "192.168.0.0/16",
+              Network.MIXED_USE.cidr(),
+              Network.HOME_ROUTERS.cidr(),
               "::1",
               "fe80::/10")
           .map(Place::new)

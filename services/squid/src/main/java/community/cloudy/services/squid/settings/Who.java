@@ -46,9 +46,9 @@ public record Who(
   /** The default networks. */
   public static final List<Network> USUAL =
       List.of(
-          Network.parse("10.0.0.0/8"),
-          Network.parse("192.168.0.0/16"),
-          Network.parse("fc00::/7"),
+          Network.COMMUNITY,
+          Network.HOME_ROUTERS,
+          Network.UNIQUE_LOCAL,
           Network.parse("127.0.0.0/8"),
           Network.parse("::1"));
 

@@ -1,6 +1,7 @@
 package community.cloudy.services.web.acme;
 
 import community.cloudy.base.Message;
+import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.peer.PeerClient;
@@ -11,8 +12,6 @@ import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -130,12 +129,8 @@ record ZoneServers(ModuleContext context, String label, String zone) {
   }
 
   private boolean isOwn(InetAddress address) {
-    try {
-      return address.equals(context.address())
-          || (!address.isLoopbackAddress() && NetworkInterface.getByInetAddress(address) != null);
-    } catch (SocketException e) {
-      return false;
-    }
+    return address.equals(context.address())
+        || (!address.isLoopbackAddress() && HostNetwork.current().isOwn(address));
   }
 
   private Stream<Record> ask(InetSocketAddress server, String host, int type) {

@@ -1,7 +1,7 @@
 package community.cloudy.services.web.caddy;
 
+import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.gossip.serf.HostAddress;
-import community.cloudy.services.spi.HostNetwork;
 import community.cloudy.services.web.settings.DomainName;
 import community.cloudy.services.web.settings.HomeSettings;
 import community.cloudy.settings.Network;
@@ -152,7 +152,7 @@ public record HomeNetwork(
     return hosts(
         it ->
             networks.stream().anyMatch(network -> addressIn(network).equals(Optional.of(it)))
-                && (it instanceof Inet4Address || holds(Network.PRIVATE, it)));
+                && (it instanceof Inet4Address || Network.isPrivate(it)));
   }
 
   /** Returns the origin of a port at {@link #address}. */

@@ -2,9 +2,9 @@ package community.cloudy.services.web.caddy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.gossip.serf.HostAddress;
 import community.cloudy.gossip.serf.HostAddress.Use;
-import community.cloudy.services.spi.HostNetwork;
 import community.cloudy.services.web.settings.DomainName;
 import community.cloudy.services.web.settings.HomeSettings;
 import community.cloudy.settings.Hosts;

@@ -1,4 +1,4 @@
-package community.cloudy.services.spi;
+package community.cloudy.containers.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package community.cloudy.services.spi;
+package community.cloudy.containers.network;
 
 import community.cloudy.gossip.serf.HostAddress;
 import community.cloudy.settings.Network;
@@ -7,50 +7,66 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * A snapshot of this host's network: which addresses are its own, at home, or a container's.
+ * A snapshot of this host's network: which addresses are its own, at home, the community's, or a
+ * container's.
  *
  * @param addresses of all links that are up
  * @param gateways the next hops of its routes
+ * @param down the addresses of the other links, such as a bridge without a running container
  */
-public record HostNetwork(List<HostAddress> addresses, List<InetAddress> gateways) {
-  private static final Logger log = LoggerFactory.getLogger(HostNetwork.class);
-
-  /** Home routers use this range, and community networks do not. */
-  private static final Network HOME_ROUTERS = Network.parse("192.168.0.0/16");
-
+public record HostNetwork(
+    List<HostAddress> addresses, List<InetAddress> gateways, List<HostAddress> down) {
   private static final int IPV6_SUBNET = 64;
 
   /** Copies the lists. */
   public HostNetwork {
     addresses = List.copyOf(addresses);
     gateways = List.copyOf(gateways);
+    down = List.copyOf(down);
   }
 
-  /** Asks the kernel; without an answer the host has no address. */
-  public static HostNetwork read() {
-    try {
-      List<String> routes = new ArrayList<>();
-      for (Path table : List.of(Path.of("/proc/net/route"), Path.of("/proc/net/ipv6_route"))) {
-        if (Files.exists(table)) {
-          routes.addAll(Files.readAllLines(table));
-        }
+  /** Makes one whose links are all up. */
+  public HostNetwork(List<HostAddress> addresses, List<InetAddress> gateways) {
+    this(addresses, gateways, List.of());
+  }
+
+  /** Returns the process's shared snapshot, which is a few seconds old at most. */
+  public static HostNetwork current() {
+    return NetworkWatch.current();
+  }
+
+  /** Asks the kernel now, for an access check that must know of a bridge made a moment ago. */
+  public static HostNetwork read() throws IOException {
+    List<String> routes = new ArrayList<>();
+    for (Path table : List.of(Path.of("/proc/net/route"), Path.of("/proc/net/ipv6_route"))) {
+      if (Files.isReadable(table)) {
+        routes.addAll(Files.readAllLines(table, StandardCharsets.ISO_8859_1));
       }
-      return new HostNetwork(HostAddress.all(), nextHops(routes));
+    }
+    List<HostAddress> down = new ArrayList<>();
+    List<HostAddress> up = HostAddress.list(down::add);
+    return new HostNetwork(up, nextHops(routes), down);
+  }
+
+  /** As {@link #isOwn} of the shared snapshot, but also true of an address that is newer. */
+  public static boolean hasAddress(InetAddress address) {
+    try {
+      return current().isOwn(address) || read().isOwn(address);
     } catch (IOException e) {
-      log.debug("Could not read the host's network reason={}", e.getMessage());
-      return new HostNetwork(List.of(), List.of());
+      return false;
     }
   }
 
@@ -67,6 +83,56 @@ public record HostNetwork(List<HostAddress> addresses, List<InetAddress> gateway
       }
     }
     return hops.stream().filter(it -> !it.isAnyLocalAddress()).toList();
+  }
+
+  /** Returns the addresses of all links, up or down. */
+  public Stream<HostAddress> assigned() {
+    return Stream.concat(addresses.stream(), down.stream());
+  }
+
+  /** Returns the entry of an address that one of the links has. */
+  public Optional<HostAddress> find(InetAddress address) {
+    return assigned().filter(it -> it.address().equals(address)).findFirst();
+  }
+
+  /** Tells whether it is this host's. All of 127.0.0.0/8 is, though the link lists one address. */
+  public boolean isOwn(InetAddress address) {
+    return address.isLoopbackAddress() || find(address).isPresent();
+  }
+
+  /** Tells whether it is in a subnet of this host's containers or virtual machines. */
+  public boolean isContainer(InetAddress address) {
+    return isOn(it -> HostAddress.isForContainers(it.link()), address);
+  }
+
+  /** Tells whether it is in the subnet of one of Docker's bridges. */
+  public boolean isDocker(InetAddress address) {
+    return isOn(it -> HostAddress.isDockerBridge(it.link()), address);
+  }
+
+  /** Tells whether it is in the subnet of a Docker bridge that is no tenant's. */
+  public boolean isOwnersContainer(InetAddress address) {
+    return assigned()
+        .filter(it -> HostAddress.isDockerBridge(it.link()))
+        .anyMatch(it -> !it.link().startsWith(HostAddress.TENANT_BRIDGE) && it.isNextTo(address));
+  }
+
+  /**
+   * Tells whether a member may be there: in the community's networks or a private subnet of this
+   * host, and not among its containers.
+   *
+   * @param networks {@code node.networks}; none means the private ranges
+   */
+  public boolean isCommunity(InetAddress address, List<Network> networks) {
+    return !isContainer(address)
+        && (networks.stream().anyMatch(it -> it.holds(address))
+            || (Network.isPrivate(address)
+                && (networks.isEmpty()
+                    || isOn(it -> it.use() == HostAddress.Use.OTHERS, address))));
+  }
+
+  private boolean isOn(Predicate<HostAddress> link, InetAddress address) {
+    return addresses.stream().anyMatch(it -> link.test(it) && it.isNextTo(address));
   }
 
   /** Returns the addresses at which other machines can reach this host, also through a tunnel. */
@@ -120,7 +186,7 @@ public record HostNetwork(List<HostAddress> addresses, List<InetAddress> gateway
             it ->
                 !community.isLoopbackAddress()
                     && it.use() == HostAddress.Use.OTHERS
-                    && HOME_ROUTERS.holds(it.address())
+                    && Network.HOME_ROUTERS.holds(it.address())
                     && !it.isNextTo(community))
         .toList();
   }
