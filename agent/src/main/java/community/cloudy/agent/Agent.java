@@ -57,7 +57,6 @@ import community.cloudy.gossip.serf.Networks;
 import community.cloudy.gossip.serf.wire.Bytes;
 import community.cloudy.settings.HostPort;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.SecureRandom;
@@ -328,10 +327,8 @@ final class Agent implements AutoCloseable {
 
   private static void renewLostCertificate(ApiConfig api, Path folder, String node) {
     SelfSignedCertificate own = new SelfSignedCertificate(folder);
-    if (api.tls().equals(Optional.of(new ApiConfig.Tls(own.certificate(), own.key())))
-        && (Files.notExists(own.certificate()) || Files.notExists(own.key()))) {
+    if (api.tls().equals(Optional.of(own.files()))) {
       try {
-        Files.deleteIfExists(own.key());
         SelfSignedCertificate.in(folder, node, List.of());
       } catch (IOException e) {
         log.error("Could not replace the node's certificate reason={}", e.getMessage());

@@ -67,6 +67,7 @@ public final class ApiServer implements AutoCloseable {
   private final SlowClients slowClients = new SlowClients();
   private final AtomicReference<SocketUsers> socketUsers = new AtomicReference<>(SocketUsers.NONE);
   private final Optional<TlsFiles> tls;
+  private final Optional<CertificateRenewal> renewal;
   private final Certificates certificates;
   private final Issues issues;
   private final Optional<ServerConnector> tcp;
@@ -87,6 +88,7 @@ public final class ApiServer implements AutoCloseable {
     Optional<HostPort> listen = config.listen().filter(address -> config.mayListen());
     certificates = new Certificates(node);
     tls = listen.flatMap(address -> config.tls()).map(TlsFiles::open);
+    renewal = tls.map(it -> new CertificateRenewal(node, it));
     tcp = listen.map(this::tcp);
     socketFile = config.socket().map(SocketFile::prepare);
     socketFile.ifPresent(file -> socket(file.path()));
@@ -111,6 +113,7 @@ public final class ApiServer implements AutoCloseable {
 
   private void open(List<String> operators) {
     try {
+      renewal.ifPresent(CertificateRenewal::start);
       server.start();
       if (socketFile.isPresent()) {
         socketUsers.set(socketFile.get().open(operators));
@@ -146,6 +149,7 @@ public final class ApiServer implements AutoCloseable {
   void beat() {
     waiting.streams().beat();
     slowClients.beat();
+    renewal.ifPresent(CertificateRenewal::retry);
     tls.ifPresent(TlsFiles::reloadIfChanged);
     certificates.tell();
   }
@@ -174,7 +178,7 @@ public final class ApiServer implements AutoCloseable {
   }
 
   private static SslConnectionFactory ssl(TlsFiles files, HttpConnectionFactory http) {
-    SslConnectionFactory ssl = new SslConnectionFactory(files.factory(), http.getProtocol());
+    SslConnectionFactory ssl = files.connections(http.getProtocol());
     // It would demand that the certificate has the name called; that is the callers' to check.
     ssl.setEnsureSecureRequestCustomizer(false);
     return ssl;
@@ -242,6 +246,7 @@ public final class ApiServer implements AutoCloseable {
   /** Stops answering and deletes the socket. */
   @Override
   public void close() {
+    renewal.ifPresent(CertificateRenewal::close);
     waiting.close();
     blocking.close();
     engine.close();

@@ -2,11 +2,24 @@ package community.cloudy.agent.api;
 
 import community.cloudy.agent.config.ApiConfig;
 import community.cloudy.agent.config.TlsKeyPair;
+import community.cloudy.agent.pages.BundleKeyManager;
+import community.cloudy.agent.pages.CertificateBundle;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLEngine;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.io.ssl.SslConnection;
+import org.eclipse.jetty.server.Connector;
+import org.eclipse.jetty.server.SslConnectionFactory;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,7 +32,23 @@ final class TlsFiles {
   private static final Logger log = LoggerFactory.getLogger(TlsFiles.class);
 
   private final ApiConfig.Tls files;
-  private final SslContextFactory.Server factory = new SslContextFactory.Server();
+
+  /** A key manager is given only the engine, which does not know its socket. */
+  private final Map<SSLEngine, String> localAddresses =
+      Collections.synchronizedMap(new WeakHashMap<>());
+
+  private final SslContextFactory.Server factory =
+      new SslContextFactory.Server() {
+        @Override
+        protected KeyManager[] getKeyManagers(KeyStore store) throws Exception {
+          Optional<CertificateBundle> bundle = CertificateBundle.of(store);
+          return bundle.isEmpty()
+              ? super.getKeyManagers(store)
+              : new KeyManager[] {
+                new BundleKeyManager(bundle::get, it -> localAddresses.getOrDefault(it, ""))
+              };
+        }
+      };
   private String seen;
 
   private TlsFiles(ApiConfig.Tls files) throws IOException, GeneralSecurityException {
@@ -51,8 +80,22 @@ final class TlsFiles {
     return factory;
   }
 
+  /** Returns what puts TLS below {@code protocol}. */
+  SslConnectionFactory connections(String protocol) {
+    return new SslConnectionFactory(factory, protocol) {
+      @Override
+      protected SslConnection newSslConnection(
+          Connector connector, EndPoint end, SSLEngine engine) {
+        if (end.getLocalSocketAddress() instanceof InetSocketAddress local) {
+          localAddresses.put(engine, local.getAddress().getHostAddress());
+        }
+        return super.newSslConnection(connector, end, engine);
+      }
+    };
+  }
+
   /** Takes up the files, if they are others; goes on with the old ones if they are no good. */
-  void reloadIfChanged() {
+  synchronized void reloadIfChanged() {
     try {
       String now = state();
       if (now.equals(seen)) {

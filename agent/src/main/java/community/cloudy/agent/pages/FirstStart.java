@@ -3,6 +3,8 @@ package community.cloudy.agent.pages;
 import community.cloudy.agent.box.RootService;
 import community.cloudy.agent.setup.Surroundings;
 import community.cloudy.base.TaskQueue;
+import community.cloudy.base.http.AnyIssuer;
+import community.cloudy.containers.network.NetworkWatch;
 import community.cloudy.services.spi.web.Exchange;
 import community.cloudy.services.spi.web.Listener;
 import java.io.IOException;
@@ -28,7 +30,8 @@ public final class FirstStart implements AutoCloseable {
   private static final int AT_ONCE = 4;
 
   private final Ports ports;
-  private final String fingerprint;
+  private final SelfSignedCertificate certificate;
+  private volatile CertificateBundle shown;
   private final FirstSetup setup;
   private final FirstRestore restore = new FirstRestore(RootService.here());
   private final Runnable again;
@@ -36,6 +39,7 @@ public final class FirstStart implements AutoCloseable {
   private final Listener door;
   private final TaskQueue looking = TaskQueue.serial("first-start");
   private List<InetAddress> told = List.of();
+  private Optional<NetworkWatch> network = Optional.empty();
 
   /**
    * Where the pages are.
@@ -49,10 +53,12 @@ public final class FirstStart implements AutoCloseable {
       Ports ports, SelfSignedCertificate certificate, FirstSetup setup, Runnable again)
       throws IOException {
     this.ports = ports;
-    fingerprint = certificate.fingerprint();
+    this.certificate = certificate;
+    shown = certificate.forSetup(List.of());
     this.setup = setup;
     this.again = again;
-    door = new Listener(this::answer, AT_ONCE, Optional.of(certificate.context()));
+    BundleKeyManager keys = new BundleKeyManager(() -> shown, any -> "");
+    door = new Listener(this::answer, AT_ONCE, Optional.of(AnyIssuer.context(keys)));
   }
 
   /**
@@ -65,6 +71,8 @@ public final class FirstStart implements AutoCloseable {
     SelfSignedCertificate certificate = SelfSignedCertificate.in(folder, setup.node(), addresses());
     FirstStart start = new FirstStart(ports, certificate, setup, again);
     start.look();
+    start.network = Optional.of(NetworkWatch.onChange(() -> start.looking.execute(start::look)));
+    // A port that was taken may have become free.
     var unused =
         start.looking.scheduleWithFixedDelay(
             start::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
@@ -85,6 +93,13 @@ public final class FirstStart implements AutoCloseable {
 
   private void look() {
     List<InetAddress> now = addresses();
+    if (!now.equals(told)) {
+      try {
+        shown = certificate.forSetup(SelfSignedCertificate.hosts(setup.node(), now));
+      } catch (IOException e) {
+        log.warn("Could not renew the node's certificate reason={}", e.getMessage());
+      }
+    }
     plain.open(now.stream().map(a -> new InetSocketAddress(a, ports.plain)).toList());
     door.open(now.stream().map(a -> new InetSocketAddress(a, ports.dashboard)).toList());
     if (!now.equals(told)) {
@@ -99,7 +114,7 @@ public final class FirstStart implements AutoCloseable {
         "Set this node up in a browser: {}  The code is the first admin's password (another one:"
             + " cloudy user passwd admin). Its certificate has the SHA-256 {}",
         leads ? url("http", address, ports.plain, 80) : secure(address),
-        fingerprint);
+        shown.fingerprint());
   }
 
   /** Returns where a browser finds the pages now. */
@@ -189,6 +204,7 @@ public final class FirstStart implements AutoCloseable {
 
   @Override
   public void close() {
+    network.ifPresent(NetworkWatch::close);
     looking.close();
     plain.close();
     door.close();

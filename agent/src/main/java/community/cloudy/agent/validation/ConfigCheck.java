@@ -241,7 +241,7 @@ public final class ConfigCheck {
   private void tls(ApiConfig.Tls files) {
     SelfSignedCertificate own = new SelfSignedCertificate(config.node().data().resolve("tls"));
     // The agent replaces its own certificate if that is missing or damaged.
-    if (files.equals(new ApiConfig.Tls(own.certificate(), own.key()))) {
+    if (files.equals(own.files())) {
       return;
     }
     boolean hasCertificate = readable(BLOCKS_START, "api.tls.certificate", files.certificate());

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.agent.config.ApiConfig;
+import community.cloudy.agent.pages.SelfSignedCertificate;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
+import community.cloudy.base.http.AnyIssuer;
 import community.cloudy.settings.CertificateFile;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -247,6 +249,46 @@ final class TlsTest {
                       ", tls: {certificate: '%s', key: '%s'}".formatted(certificateFile, keyFile)))
           .isInstanceOf(ApiStartException.class)
           .hasMessageContaining("holds no PKCS#8 key; make one of it with openssl pkcs8");
+    }
+  }
+
+  /** Earlier releases made the certificate with keytool, as {@link TestCertificate} does. */
+  @Test
+  void itsOwnCertificateGainsHostsAndTheSavedOneStaysGood() throws Exception {
+    rig.close();
+    SelfSignedCertificate own =
+        new SelfSignedCertificate(Files.createDirectory(folder.resolve("tls")));
+    first.write(own.certificate(), own.key());
+    rig =
+        new ApiRig(
+            folder,
+            ", hosts: [attic.lan], tls: {certificate: '%s', key: '%s'}"
+                .formatted(own.certificate(), own.key()));
+    X509Certificate added = shownAs("attic.lan");
+    assertThat(added.getSubjectAlternativeNames()).contains(List.of(2, "attic.lan"));
+
+    for (int lease = 0; lease < 18; lease++) {
+      own.cover(List.of("attic.lan", "lease" + lease + ".lan", "2001:db8::" + lease, "no name"));
+    }
+    rig.server().beat();
+
+    assertThat(shownAs("lease17.lan")).isNotIn(added, first.certificate());
+    assertThat(shownAs("attic.lan")).isEqualTo(added);
+    assertThat(shownAs("localhost")).isEqualTo(first.certificate());
+    assertThat(CertificateFile.read(own.certificate())).hasSize(16);
+    assertThat(shownAs("other.lan")).isEqualTo(first.certificate());
+  }
+
+  private X509Certificate shownAs(String host) throws Exception {
+    try (Socket plain = new Socket(InetAddress.getLoopbackAddress(), rig.port());
+        SSLSocket socket =
+            (SSLSocket)
+                AnyIssuer.context()
+                    .getSocketFactory()
+                    .createSocket(plain, host, rig.port(), true)) {
+
+      socket.startHandshake();
+      return shown(socket);
     }
   }
 }

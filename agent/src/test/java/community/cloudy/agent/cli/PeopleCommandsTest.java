@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import community.cloudy.agent.api.ApiRig;
 import community.cloudy.agent.api.TestCertificate;
+import community.cloudy.agent.pages.SelfSignedCertificate;
 import community.cloudy.auth.Person;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -210,5 +212,30 @@ final class PeopleCommandsTest {
         .isZero();
     assertThat(shell.out()).isEqualTo("viewer, viewer, by token\n");
     assertThat(shell.run("whoami", "--api", https, "--token-file", token.toString())).isEqualTo(3);
+  }
+
+  @Test
+  void aSavedCertificateVouchesForTheSameKeyAtANewAddress() throws Exception {
+    SelfSignedCertificate own = SelfSignedCertificate.in(folder.resolve("tls"), "old", List.of());
+    Path saved = Files.copy(own.certificate(), folder.resolve("saved.pem"));
+    Path other = SelfSignedCertificate.in(folder.resolve("other"), "old", List.of()).certificate();
+    rig.close();
+    rig =
+        new ApiRig(
+            folder,
+            ", tls: {certificate: '%s', key: '%s'}".formatted(own.certificate(), own.key()));
+    Files.writeString(folder.resolve("t"), rig.token(Role.VIEWER));
+
+    assertThat(whoami("127.0.0.1", saved)).isZero();
+    assertThat(whoami("127.0.0.1", other)).isEqualTo(3);
+    assertThat(whoami("localhost", saved)).as("a name that it lacks").isEqualTo(3);
+  }
+
+  private int whoami(String host, Path ca) {
+    return shell.run(
+        "whoami",
+        "--api=https://" + host + ":" + rig.port(),
+        "--ca=" + ca,
+        "--token-file=" + folder.resolve("t"));
   }
 }
