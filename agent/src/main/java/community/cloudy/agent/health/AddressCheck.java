@@ -4,6 +4,7 @@ import community.cloudy.agent.community.Community;
 import community.cloudy.agent.config.GossipConfig;
 import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.gossip.serf.HostAddress;
+import community.cloudy.gossip.serf.MemberStatus;
 import community.cloudy.gossip.serf.OwnAddress;
 import java.net.InetAddress;
 import java.util.Map;
@@ -19,11 +20,27 @@ public record AddressCheck(Community community, GossipConfig config) {
         switch (own.reason()) {
           case CONFIGURED ->
               isGone(own.address()) ? Diagnosis.ADDRESS_GONE : Diagnosis.ADDRESS_CONFIGURED;
-          case MEMBERS -> Diagnosis.ADDRESS_MEMBERS;
+          case MEMBERS -> hasLivingMember() ? Diagnosis.ADDRESS_MEMBERS : unconfirmed();
           case DEFAULT_ROUTE -> Diagnosis.ADDRESS_ROUTE;
           case LEFT_OVER -> own.isMissing() ? Diagnosis.ADDRESS_MISSING : Diagnosis.ADDRESS_GUESSED;
         };
     return new Finding("address", diagnosis, seen);
+  }
+
+  /** An exchange with members that have all gone since says nothing about the present. */
+  private boolean hasLivingMember() {
+    String self = community.localMember().name();
+    return community.members().stream()
+        .anyMatch(it -> it.status() == MemberStatus.ALIVE && !it.name().equals(self));
+  }
+
+  private Diagnosis unconfirmed() {
+    return HostNetwork.current()
+            .find(community.listenAddress())
+            .filter(HostAddress::outward)
+            .isPresent()
+        ? Diagnosis.ADDRESS_ROUTE
+        : Diagnosis.ADDRESS_GUESSED;
   }
 
   /** An address given by gossip.advertise may be another machine's: a router's that forwards. */

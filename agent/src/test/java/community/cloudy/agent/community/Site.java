@@ -204,6 +204,7 @@ final class Site implements AutoCloseable {
   final class Cloudy extends Agent {
     private final String gossip;
     private String rest = "containers: {engine: }";
+    private final List<String> options = new ArrayList<>();
 
     Cloudy(String name, String address, List<String> prefix, String gossip) {
       super(name, address, prefix);
@@ -213,7 +214,10 @@ final class Site implements AutoCloseable {
     @Override
     List<String> command() throws IOException {
       RunningAgent.giveAdmin(file(".data"));
-      return List.of(CLOUDY.toString(), "agent", "--config", configure().toString());
+      List<String> line =
+          new ArrayList<>(List.of(CLOUDY.toString(), "agent", "--config", configure().toString()));
+      line.addAll(options);
+      return line;
     }
 
     /** Starts it in this process, which is cheaper: without its prefix, a log or signals. */
@@ -257,6 +261,14 @@ final class Site implements AutoCloseable {
     @Override
     void leave() throws IOException {
       cloudy("leave");
+    }
+
+    /** Has its process start with these {@code key=value} over the file's. */
+    Cloudy set(String... settings) {
+      for (String setting : settings) {
+        options.addAll(List.of("--set", setting));
+      }
+      return this;
     }
 
     /** Has it start with other sections after those that all have. */

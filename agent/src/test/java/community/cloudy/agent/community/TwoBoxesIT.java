@@ -16,6 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two boxes, each a network namespace, whose link is cut and whose agent or address changes. */
 final class TwoBoxesIT {
@@ -137,5 +139,92 @@ final class TwoBoxesIT {
 
     cut("-D");
     awaitView(all, whole);
+  }
+
+  @Test
+  void theCertificateFollowsANewAddress() throws Exception {
+    Site.Cloudy node = site.new Cloudy("box", "0.0.0.0", two.isolate(), "");
+    Path tls = node.file(".data").resolve("tls");
+    Path file = tls.resolve("node.pem");
+    node.set(
+        "api.listen=0.0.0.0:7000",
+        "api.tls.certificate=" + file,
+        "api.tls.key=" + tls.resolve("node.key"));
+    node.start();
+    awaitHttps("10.99.0.11", file);
+    Path saved = Files.copy(file, folder.resolve("saved.pem"));
+
+    two.run("ip addr add 10.99.0.77/24 dev v0");
+
+    awaitHttps("10.99.0.77", file);
+    awaitHttps("10.99.0.11", file);
+    awaitHttps("10.99.0.11", saved);
+  }
+
+  private void awaitHttps(String address, Path ca) {
+    await()
+        .atMost(SOON)
+        .ignoreExceptions()
+        .untilAsserted(
+            () ->
+                one.run(
+                    "curl -fsS --noproxy * --cacert %s https://%s:7000/healthz"
+                        .formatted(ca, address)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 0, 62", "true, 1, 61", "false, 0, 62", "false, 1, 61"})
+  void boxesWithAHomeLinkMeetOnTheMesh(boolean mdns, int first, int secondHome) throws Exception {
+    List<Site.Cloudy> boxes =
+        List.of(withHome(one, 1, 61, ""), withHome(two, 2, secondHome, mdns ? "" : JOIN));
+    for (Site.Cloudy box : List.of(boxes.get(first), boxes.get(1 - first))) {
+      box.set("discovery.mdns=" + mdns, "node.community=valley").start();
+      await().atMost(SOON).ignoreExceptions().until(() -> !box.members().isEmpty());
+      if (box.equals(boxes.get(first))) {
+        assertThat(doctor(box)).contains("others are told").doesNotContain("members are reached");
+      }
+    }
+    awaitMesh(boxes);
+
+    boxes.get(first).kill();
+    boxes.get(first).start();
+
+    awaitMesh(boxes);
+    for (Site.Cloudy box : boxes) {
+      assertThat(box.log()).doesNotContain("to=192.168.", "former address");
+    }
+  }
+
+  /** Leaves the box one address on the mesh, and a default route to a router that is silent. */
+  private Site.Cloudy withHome(Namespace box, int number, int home, String gossip)
+      throws Exception {
+    box.run("ip addr flush dev v0");
+    box.up("v0", "10.99.0." + number + "/24");
+    Namespace router = namespaces.add();
+    box.link("lan", router, "lan");
+    router.up("lan");
+    box.up("lan", "192.168." + home + ".20/24");
+    box.run("ip route replace default via 192.168." + home + ".1");
+    return site.new Cloudy("box" + number, "0.0.0.0", box.isolate(), gossip);
+  }
+
+  private static void awaitMesh(List<Site.Cloudy> boxes) {
+    for (Site.Cloudy box : boxes) {
+      await()
+          .atMost(SOON)
+          .ignoreExceptions()
+          .untilAsserted(
+              () -> {
+                assertThat(box.cloudy("members"))
+                    .containsPattern("10.99.0.1:7946 +alive")
+                    .containsPattern("10.99.0.2:7946 +alive");
+                assertThat(doctor(box)).contains("of v0: the members are reached from there");
+              });
+    }
+  }
+
+  private static String doctor(Site.Cloudy box) throws Exception {
+    return box.run(
+        "curl", "-s", "--unix-socket", box.file(".sock").toString(), "http://box/v1/doctor");
   }
 }

@@ -3,50 +3,66 @@ package community.cloudy.gossip.serf;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import community.cloudy.gossip.serf.cluster.Cluster;
+import community.cloudy.gossip.serf.swim.ExchangeListener;
 import community.cloudy.gossip.serf.transport.Endpoint;
 import community.cloudy.gossip.serf.transport.Scheduler;
+import community.cloudy.gossip.serf.wire.Bytes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
+import java.net.UnknownHostException;
 import java.nio.channels.DatagramChannel;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks now and then whether a node that listens on all addresses is still where it says it is, and
- * moves it when not. A look lists the host's links, which takes the kernel some microseconds, so it
- * runs on the event loop; routes are asked for when the list changed, and once a minute.
+ * Moves a node that listens on all addresses to the one from which its exchanges succeed. Until one
+ * has, the routes to the expected members decide. It runs on the event loop, because the kernel
+ * answers in microseconds.
  */
-final class AddressWatch {
+final class AddressWatch implements ExchangeListener {
   private static final Logger LOG = LoggerFactory.getLogger(AddressWatch.class);
-  private static final long LOOK = SECONDS.toNanos(5);
-  private static final int LOOKS_A_MINUTE = 12;
-  private static final int MEMBERS_ASKED_FOR = 8;
+  private static final long POLL = SECONDS.toNanos(5);
+  private static final int MOST_CONTACTS = 8;
+
+  /** So long an exchange counts although no living member has that address. */
+  private static final long GRACE = SECONDS.toNanos(10);
 
   private final Scheduler scheduler;
   private final Cluster cluster;
-  private List<HostAddress> seen = List.of();
+  private final InetAddress bound;
 
-  /** The members that were last seen alive, or else those known at the start. */
+  /** The last exchange with each of the latest peers, oldest first. */
+  private final List<Contact> contacts = new ArrayList<>();
+
+  private List<HostAddress> all = List.of();
+
+  /** Where members were expected at the start. */
   private List<Endpoint> known = List.of();
 
-  private int looks;
+  private boolean polls = true;
+  private volatile boolean wasAnswered;
   private volatile OwnAddress own;
   private volatile Optional<InetSocketAddress> outside;
   private final int port;
   private volatile Optional<InetAddress> behindNat = Optional.empty();
 
+  /** Of a peer that called this node, {@code local} is only the source of the route back. */
+  private record Contact(Endpoint peer, InetAddress local, boolean isConfirmed, long at) {}
+
   AddressWatch(
       Scheduler scheduler,
       Cluster cluster,
+      InetAddress bound,
       OwnAddress own,
       int port,
       Optional<InetSocketAddress> outside) {
+    this.bound = bound;
     this.port = port;
     this.outside = outside;
     this.scheduler = scheduler;
@@ -56,9 +72,9 @@ final class AddressWatch {
 
   /** Returns where the node says that it is, and why; on any thread. */
   OwnAddress own() {
-    return outside
-        .map(at -> new OwnAddress(at.getAddress(), own.link(), OwnAddress.Reason.MEMBERS))
-        .orElse(own);
+    OwnAddress.Reason reason =
+        wasAnswered ? OwnAddress.Reason.MEMBERS : OwnAddress.Reason.DEFAULT_ROUTE;
+    return outside.map(at -> new OwnAddress(at.getAddress(), own.link(), reason)).orElse(own);
   }
 
   /** Announces a router's or a neighbour's endpoint; with none, this host's own again. */
@@ -79,13 +95,16 @@ final class AddressWatch {
   }
 
   /** Begins to look. An address that the configuration names stays, but may be a router's. */
-  void start(InetAddress bound, List<Endpoint> expected) {
+  void start(List<Endpoint> expected) {
     known = expected;
-    if (own.reason() != OwnAddress.Reason.CONFIGURED) {
-      scheduler.schedule(LOOK, this::look);
-    } else if (mayBeRouter(own.address(), bound)) {
-      lookBehindNat(bound);
+    cluster.onExchange(this);
+    if (mayMove() || mayBeRouter(own.address(), bound)) {
+      poll();
     }
+  }
+
+  private boolean mayMove() {
+    return own.reason() != OwnAddress.Reason.CONFIGURED;
   }
 
   /** No router forwards from or to loopback. */
@@ -95,43 +114,128 @@ final class AddressWatch {
         && !bound.isLoopbackAddress();
   }
 
-  private void lookBehindNat(InetAddress bound) {
-    scheduler.schedule(LOOK, () -> lookBehindNat(bound));
+  private void poll() {
+    if (polls) {
+      scheduler.schedule(POLL, this::poll);
+      readNow();
+    }
+  }
+
+  private void readNow() {
     try {
-      List<HostAddress> all = HostAddress.all();
-      if (all.stream().anyMatch(it -> it.address().equals(own.address()))) {
-        behindNat = Optional.empty();
-      } else if (!bound.isAnyLocalAddress()) {
-        behindNat = Optional.of(bound);
-      } else {
-        List<Endpoint> router = List.of(cluster.localMember().endpoint());
-        behindNat =
-            choose(all, router, behindNat)
-                .map(OwnAddress::address)
-                .or(() -> behindNat)
-                .or(() -> Optional.of(InetAddress.getLoopbackAddress()));
-      }
+      update(HostAddress.all());
     } catch (SocketException e) {
       LOG.warn("could not list the network interfaces reason={}", e.getMessage());
     }
   }
 
-  private void look() {
-    scheduler.schedule(LOOK, this::look);
-    try {
-      List<HostAddress> all = HostAddress.all();
-      if (!all.equals(seen) || ++looks % LOOKS_A_MINUTE == 0) {
-        List<Endpoint> alive = members();
-        known = alive.isEmpty() ? known : alive;
-        // A mesh that is down takes its routes along, which is no reason to move.
-        if (!all.equals(seen) || !alive.isEmpty()) {
-          choose(all, known, Optional.of(own.address())).ifPresent(this::move);
-        }
-        seen = all;
-      }
-    } catch (SocketException e) {
-      LOG.warn("could not list the network interfaces reason={}", e.getMessage());
+  /** Takes the host's addresses from the application, now and from now on. */
+  void networkChanged(List<HostAddress> now) {
+    polls = false;
+    update(now);
+  }
+
+  private void update(List<HostAddress> now) {
+    // A mesh that is down takes its routes along, which is no reason to move.
+    boolean changed = !now.equals(all);
+    all = now;
+    if (mayMove() && changed) {
+      chooseAgain();
+    } else if (!mayMove() && mayBeRouter(own.address(), bound)) {
+      lookBehindNat();
     }
+  }
+
+  private void lookBehindNat() {
+    if (has(own.address())) {
+      behindNat = Optional.empty();
+    } else if (!bound.isAnyLocalAddress()) {
+      behindNat = Optional.of(bound);
+    } else {
+      List<Endpoint> router = List.of(cluster.localMember().endpoint());
+      behindNat =
+          choose(all, router, behindNat)
+              .map(OwnAddress::address)
+              .or(() -> behindNat)
+              .or(() -> Optional.of(InetAddress.getLoopbackAddress()));
+    }
+  }
+
+  private boolean has(InetAddress address) {
+    return all.stream().anyMatch(it -> it.address().equals(address));
+  }
+
+  @Override
+  public boolean isOnOtherLink(Endpoint peer) {
+    return mayMove()
+        && source(peer).filter(it -> counts(peer, it) && !it.equals(own.address())).isPresent();
+  }
+
+  @Override
+  public void answered(Endpoint peer, Bytes local) {
+    wasAnswered = true;
+    note(peer, address(local), true);
+  }
+
+  @Override
+  public void foundBy(Endpoint peer) {
+    source(peer).ifPresent(local -> note(peer, local, false));
+  }
+
+  /** An exchange within this host, as with a container or a tunnel's end, says nothing. */
+  private boolean counts(Endpoint peer, InetAddress local) {
+    if (!has(local) && !local.isLoopbackAddress()) {
+      // At boot, an exchange can come before the news of its address.
+      readNow();
+    }
+    return !has(address(peer.address()))
+        && all.stream().anyMatch(it -> it.address().equals(local) && OwnAddress.isCandidate(it));
+  }
+
+  private void note(Endpoint peer, InetAddress local, boolean isConfirmed) {
+    if (!mayMove() || !counts(peer, local)) {
+      return;
+    }
+    long now = scheduler.nanoTime();
+    contacts.removeIf(it -> isSameHost(it.peer(), peer));
+    if (!local.equals(own.address())) {
+      List<Endpoint> alive =
+          cluster.members().stream()
+              .filter(it -> it.status() == MemberStatus.ALIVE)
+              .map(Member::endpoint)
+              .toList();
+      contacts.removeIf(it -> now - it.at() > GRACE && !stillHolds(it, alive));
+    }
+    if (contacts.size() == MOST_CONTACTS) {
+      contacts.remove(0);
+    }
+    contacts.add(new Contact(peer, local, isConfirmed, now));
+    chooseAgain();
+  }
+
+  private static boolean stillHolds(Contact contact, List<Endpoint> alive) {
+    return alive.stream().anyMatch(it -> isSameHost(it, contact.peer()))
+        && source(contact.peer()).equals(Optional.of(contact.local()));
+  }
+
+  private static boolean isSameHost(Endpoint one, Endpoint other) {
+    return address(one.address()).equals(address(other.address()));
+  }
+
+  private void chooseAgain() {
+    Optional<InetAddress> present = Optional.of(own.address());
+    if (contacts.isEmpty()) {
+      choose(all, known, present).ifPresent(this::move);
+      return;
+    }
+    // After a new lease, the route to a peer that has answered gives the address's successor.
+    List<InetAddress> sources =
+        contacts.stream()
+            .flatMap(it -> has(it.local()) ? Stream.of(it.local()) : source(it.peer()).stream())
+            .toList();
+    List<InetAddress> confirmed =
+        contacts.stream().filter(Contact::isConfirmed).map(Contact::local).toList();
+    OwnAddress.choose(all, sources, confirmed, present).ifPresent(this::move);
   }
 
   private void move(OwnAddress chosen) {
@@ -143,16 +247,12 @@ final class AddressWatch {
     }
   }
 
-  private List<Endpoint> members() {
-    String self = cluster.localMember().name();
-    List<Endpoint> others = new ArrayList<>();
-    for (Member member : cluster.members()) {
-      if (member.status() == MemberStatus.ALIVE && !member.name().equals(self)) {
-        others.add(member.endpoint());
-      }
+  private static InetAddress address(Bytes bytes) {
+    try {
+      return InetAddress.getByAddress(bytes.array());
+    } catch (UnknownHostException e) {
+      throw new IllegalStateException("an endpoint has 4 or 16 bytes", e);
     }
-    Collections.shuffle(others);
-    return others.subList(0, Math.min(MEMBERS_ASKED_FOR, others.size()));
   }
 
   /** Chooses by the routes to {@code members}; see {@link OwnAddress#choose}. */
@@ -162,7 +262,7 @@ final class AddressWatch {
     for (Endpoint member : members) {
       source(member).ifPresent(sources::add);
     }
-    return OwnAddress.choose(all, sources, present);
+    return OwnAddress.choose(all, sources, List.of(), present);
   }
 
   /** Asks the kernel from which address it would reach {@code member}; nothing is sent. */

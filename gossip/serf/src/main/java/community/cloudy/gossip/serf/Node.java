@@ -116,7 +116,8 @@ record Node(
                     memory.ifPresent(open -> open.record(event));
                     listeners.tell(LoopResponder.of(loop, event));
                   }));
-      AddressWatch watch = new AddressWatch(loop, cluster, own, port, announced);
+      AddressWatch watch =
+          new AddressWatch(loop, cluster, bound.getAddress(), own, port, announced);
       PlainStreams plain = new PlainStreams(parts, label);
       new LoopCalls(loop)
           .call(
@@ -124,7 +125,7 @@ record Node(
                 inbound.connect(plain.before(cluster.inbound()));
                 cluster.start(tags, memory.map(Memory::clocks).orElse(Clocks.Times.NONE), previous);
                 memory.ifPresent(open -> open.watch(loop, cluster));
-                watch.start(bound.getAddress(), known);
+                watch.start(known);
                 return true;
               });
       return new Node(loop, transport, resolver, cluster, memory, listeners, watch, plain, inbound);

@@ -32,7 +32,7 @@ public record OwnAddress(InetAddress address, String link, Reason reason) {
   public enum Reason {
     /** The configuration names it. */
     CONFIGURED,
-    /** The members are reached from it. */
+    /** A member has answered a connection from it. */
     MEMBERS,
     /** The default route leaves by its link. */
     DEFAULT_ROUTE,
@@ -45,10 +45,15 @@ public record OwnAddress(InetAddress address, String link, Reason reason) {
    * members are behind it.
    *
    * @param sources for each member that there is a route to, the address it is reached from
+   * @param confirmed the addresses from which an exchange has succeeded; a route proves nothing,
+   *     because the default route matches every member
    * @param present the address told so far; it stays where another is no better
    */
   static Optional<OwnAddress> choose(
-      List<HostAddress> all, List<InetAddress> sources, Optional<InetAddress> present) {
+      List<HostAddress> all,
+      List<InetAddress> sources,
+      List<InetAddress> confirmed,
+      Optional<InetAddress> present) {
     Predicate<HostAddress> isPresent = a -> present.equals(Optional.of(a.address()));
     Comparator<HostAddress> best =
         Comparator.<HostAddress>comparingInt(a -> -Collections.frequency(sources, a.address()))
@@ -58,13 +63,17 @@ public record OwnAddress(InetAddress address, String link, Reason reason) {
             .thenComparingInt(OwnAddress::rank)
             .thenComparing(a -> !isPresent.test(a));
     return all.stream()
-        .filter(a -> a.use() == HostAddress.Use.OTHERS || a.use() == HostAddress.Use.TUNNEL)
+        .filter(OwnAddress::isCandidate)
         .min(best)
-        .map(a -> new OwnAddress(a.address(), a.link(), reason(a, sources)));
+        .map(a -> new OwnAddress(a.address(), a.link(), reason(a, confirmed)));
   }
 
-  private static Reason reason(HostAddress chosen, List<InetAddress> sources) {
-    if (sources.contains(chosen.address())) {
+  static boolean isCandidate(HostAddress each) {
+    return each.use() == HostAddress.Use.OTHERS || each.use() == HostAddress.Use.TUNNEL;
+  }
+
+  private static Reason reason(HostAddress chosen, List<InetAddress> confirmed) {
+    if (confirmed.contains(chosen.address())) {
       return Reason.MEMBERS;
     }
     return chosen.outward() ? Reason.DEFAULT_ROUTE : Reason.LEFT_OVER;

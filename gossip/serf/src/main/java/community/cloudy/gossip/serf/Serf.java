@@ -74,6 +74,15 @@ public final class Serf implements AutoCloseable {
     return parts.watch().local();
   }
 
+  /**
+   * Tells the node the host's addresses, for an application that watches them itself. The first
+   * call ends the node's own polling, so call it after every change. Returns at once.
+   */
+  public void networkChanged(List<HostAddress> addresses) {
+    List<HostAddress> copy = List.copyOf(addresses);
+    var unused = calls.later(done -> parts.watch().networkChanged(copy));
+  }
+
   /** Falls silent as after a lost vote on this node's name, or takes part again. */
   public void yieldName(boolean yields) {
     calls.call(

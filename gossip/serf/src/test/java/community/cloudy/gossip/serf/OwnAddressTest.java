@@ -42,8 +42,8 @@ class OwnAddressTest {
 
   private static Optional<OwnAddress> chosen(
       List<HostAddress> all, Optional<HostAddress> present, HostAddress... sources) {
-    return OwnAddress.choose(
-        all, Stream.of(sources).map(HostAddress::address).toList(), present.map(a -> a.address()));
+    List<InetAddress> confirmed = Stream.of(sources).map(HostAddress::address).toList();
+    return OwnAddress.choose(all, confirmed, confirmed, present.map(a -> a.address()));
   }
 
   private static OwnAddress because(HostAddress address, Reason reason) {
@@ -87,6 +87,15 @@ class OwnAddressTest {
   }
 
   @Test
+  void aRouteDecidesButProvesNothing() {
+    List<HostAddress> all = List.of(LAN, MESH);
+    assertThat(OwnAddress.choose(all, List.of(LAN.address()), List.of(), Optional.empty()))
+        .contains(because(LAN, Reason.DEFAULT_ROUTE));
+    assertThat(OwnAddress.choose(all, List.of(MESH.address()), List.of(), Optional.empty()))
+        .contains(because(MESH, Reason.LEFT_OVER));
+  }
+
+  @Test
   void aTunnelWithoutMembersIsTheLastChoice() {
     assertThat(choose(List.of(TUNNEL, MESH))).isEqualTo(because(MESH, Reason.LEFT_OVER));
     assertThat(choose(List.of(TUNNEL))).isEqualTo(because(TUNNEL, Reason.LEFT_OVER));
@@ -127,7 +136,7 @@ class OwnAddressTest {
         if (all.contains(LAN)) {
           all.remove(formerLease);
         }
-        present = OwnAddress.choose(all, List.of(), present).map(OwnAddress::address);
+        present = OwnAddress.choose(all, List.of(), List.of(), present).map(OwnAddress::address);
         assertThat(present).isNotIn(Optional.of(tenants.address()), Optional.of(BRIDGE.address()));
       }
       assertThat(present).as("%s", order).contains(LAN.address());

@@ -11,6 +11,7 @@ import community.cloudy.gossip.serf.SerfEvent;
 import community.cloudy.gossip.serf.SerfException;
 import community.cloudy.gossip.serf.coordinate.Coordinate;
 import community.cloudy.gossip.serf.swim.Counters.Counter;
+import community.cloudy.gossip.serf.swim.ExchangeListener;
 import community.cloudy.gossip.serf.swim.Peer;
 import community.cloudy.gossip.serf.swim.Swim;
 import community.cloudy.gossip.serf.transport.Endpoint;
@@ -324,6 +325,11 @@ public final class Cluster {
           swim.exchangeWithAnybody();
           done.run();
         });
+  }
+
+  /** Sets who hears of successful exchanges. */
+  public void onExchange(ExchangeListener listener) {
+    swim.onExchange(listener);
   }
 
   /** Declares a failed member as left; {@code prune} also forgets it. */

@@ -196,7 +196,7 @@ final class Inbox implements Transport.Inbound, PacketHandler {
 
   private byte[] answer(Endpoint source, Message request) {
     if (request instanceof PushPull remote) {
-      return parts.exchange.answer(remote);
+      return parts.exchange.answer(source, remote);
     }
     if (request instanceof Ping ping && isForMe(ping.node())) {
       return streams.encode(new Ack(ping.seqNo(), Bytes.EMPTY), false);

@@ -59,11 +59,16 @@ final class Relocation {
         ROUNDS_TO_SPREAD,
         () -> {
           running = false;
-          delegate.updated(self);
-          announce();
+          arrive();
           after(ROUNDS_TO_SETTLE, this::remind);
           done.run();
         });
+  }
+
+  /** The last step, and the only one for a node that has nobody to take leave of. */
+  void arrive() {
+    delegate.updated(self);
+    announce();
   }
 
   private void remind() {

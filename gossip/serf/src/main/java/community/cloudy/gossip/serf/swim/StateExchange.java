@@ -38,6 +38,7 @@ final class StateExchange implements Prober.StreamPing {
   private final SwimDelegate delegate;
   private final Pings pings;
   private Scheduler.@Nullable Timer next;
+  private ExchangeListener listener = ExchangeListener.NONE;
   private boolean keyWrong;
   private @Nullable Endpoint losesLarge;
   private boolean stopped;
@@ -59,6 +60,10 @@ final class StateExchange implements Prober.StreamPing {
     this.transport = transport;
     this.pings = pings;
     this.delegate = delegate;
+  }
+
+  void listen(ExchangeListener to) {
+    listener = to;
   }
 
   void start() {
@@ -111,16 +116,78 @@ final class StateExchange implements Prober.StreamPing {
 
   /** Exchanges states with {@code to}; {@code done} gets the failure, if there was one. */
   void exchange(Endpoint to, boolean join, Consumer<Optional<String>> done) {
+    if (isAlone() && listener.isOnOtherLink(to)) {
+      // Peers on the present link get a head start, which saves a move if one of them answers.
+      context
+          .scheduler()
+          .schedule(context.config().probeInterval(), () -> pingThenPush(to, join, done));
+    } else {
+      push(to, join, done);
+    }
+  }
+
+  private boolean isAlone() {
+    return peers.all().stream().noneMatch(it -> it != self && it.state == State.ALIVE);
+  }
+
+  /**
+   * Lets this node move before it tells its address. If two nodes first told each other addresses
+   * that they cannot reach, neither would hear of the other's move.
+   */
+  private void pingThenPush(Endpoint to, boolean join, Consumer<Optional<String>> done) {
+    long seqNo = pings.nextSeqNo();
+    transport.request(
+        to,
+        codec.encode(pings.ping(seqNo, Bytes.EMPTY), true),
+        context.config().tcpTimeout(),
+        new ReportingHandler() {
+          @Override
+          public void reply(byte[] message) {
+            if (acknowledges(message, seqNo)) {
+              report(to);
+            }
+            push(to, join, done);
+          }
+
+          @Override
+          public void failed(String reason) {
+            context.counters().add(Counter.PUSH_PULLS_FAILED);
+            done.accept(Optional.of(reason));
+          }
+        });
+  }
+
+  /** Keeps a connection's local address until the reply has proved valid. */
+  private abstract class ReportingHandler implements Transport.ReplyHandler {
+    private Optional<Bytes> source = Optional.empty();
+
+    @Override
+    public void connected(Bytes local) {
+      source = Optional.of(local);
+    }
+
+    void report(Endpoint peer) {
+      if (!stopped) {
+        source.ifPresent(local -> listener.answered(peer, local));
+      }
+    }
+  }
+
+  private void push(Endpoint to, boolean join, Consumer<Optional<String>> done) {
     byte[] request = codec.encode(state(join), true);
     transport.request(
         to,
         request,
         context.config().tcpTimeout(),
-        new Transport.ReplyHandler() {
+        new ReportingHandler() {
           @Override
           public void reply(byte[] message) {
             passesLarge(to);
-            done.accept(merge(message));
+            Optional<String> failure = merge(message);
+            if (failure.isEmpty()) {
+              report(to);
+            }
+            done.accept(failure);
           }
 
           @Override
@@ -245,7 +312,10 @@ final class StateExchange implements Prober.StreamPing {
   }
 
   /** Returns the reply to a peer's push/pull, then merges it. */
-  byte[] answer(PushPull remote) {
+  byte[] answer(Endpoint from, PushPull remote) {
+    if (!stopped && isAlone()) {
+      listener.foundBy(from);
+    }
     byte[] reply = codec.encode(state(remote.join()), false);
     merge(remote);
     return reply;

@@ -168,6 +168,11 @@ public final class Swim {
     exchange.exchange(to, join, done);
   }
 
+  /** Sets who hears of successful exchanges. */
+  public void onExchange(ExchangeListener listener) {
+    exchange.listen(listener);
+  }
+
   /** Exchanges states with a random alive peer. */
   public void exchangeWithAnybody() {
     exchange.exchangeWithAnybody();
@@ -237,7 +242,12 @@ public final class Swim {
   public void move(Endpoint to, Runnable done) {
     Endpoint former = self.endpoint;
     self.endpoint = to;
-    relocation.start(former, done);
+    if (peers.size() == 1) {
+      relocation.arrive();
+      context.scheduler().schedule(0, done);
+    } else {
+      relocation.start(former, done);
+    }
   }
 
   /** Sends {@code message} (type byte included) to one node, best effort. */

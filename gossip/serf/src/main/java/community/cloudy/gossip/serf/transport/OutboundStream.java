@@ -114,6 +114,9 @@ final class OutboundStream implements EventLoop.Ready {
       done(new byte[0]);
     } else {
       key.interestOps(SelectionKey.OP_READ);
+      if (channel.getLocalAddress() instanceof InetSocketAddress local) {
+        handler.connected(Bytes.wrap(local.getAddress().getAddress()));
+      }
     }
   }
 

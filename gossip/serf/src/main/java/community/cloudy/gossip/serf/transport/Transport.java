@@ -1,5 +1,7 @@
 package community.cloudy.gossip.serf.transport;
 
+import community.cloudy.gossip.serf.wire.Bytes;
+
 /**
  * How a core sends. Few assumptions are made: a packet may be lost, repeated or reordered, and a
  * stream may fail at any point. Called on the event loop only.
@@ -21,6 +23,9 @@ public interface Transport {
 
   /** Receives the outcome of {@link Transport#request}. */
   interface ReplyHandler {
+    /** Tells the local address of the connection before the reply, if the transport has one. */
+    default void connected(Bytes local) {}
+
     /** The peer's whole reply, framed but not yet decrypted. */
     void reply(byte[] message);
 
