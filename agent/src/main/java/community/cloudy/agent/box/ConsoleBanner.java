@@ -7,6 +7,7 @@ import community.cloudy.agent.setup.Surroundings;
 import community.cloudy.agent.timing.Recurring;
 import community.cloudy.base.SafeFile;
 import community.cloudy.base.TaskQueue;
+import community.cloudy.containers.network.NetworkWatch;
 import community.cloudy.settings.HostPort;
 import io.nayuki.qrcodegen.QrCode;
 import java.io.IOException;
@@ -32,6 +33,7 @@ public final class ConsoleBanner implements AutoCloseable {
 
   private final TaskQueue timer = TaskQueue.serial("banner");
   private String written = "";
+  private Optional<NetworkWatch> network = Optional.empty();
 
   private ConsoleBanner() {}
 
@@ -67,6 +69,7 @@ public final class ConsoleBanner implements AutoCloseable {
                       .orElseGet(() -> afterSetup(api)));
       refresh.run();
       var unused = Recurring.begin(banner.timer, PAUSE, PAUSE, refresh, log, "write the banner");
+      banner.network = Optional.of(NetworkWatch.onChange(() -> banner.timer.execute(refresh)));
     }
     return banner;
   }
@@ -134,6 +137,7 @@ public final class ConsoleBanner implements AutoCloseable {
 
   @Override
   public void close() {
+    network.ifPresent(NetworkWatch::close);
     timer.close();
   }
 }

@@ -6,9 +6,11 @@ import community.cloudy.agent.events.EventLog;
 import community.cloudy.agent.revocation.Revocations;
 import community.cloudy.auth.Secret;
 import community.cloudy.containers.network.HostNetwork;
+import community.cloudy.containers.network.NetworkWatch;
 import community.cloudy.gossip.discovery.Discovery;
 import community.cloudy.gossip.discovery.DiscoveryConfig;
 import community.cloudy.gossip.discovery.catalogue.Dads;
+import community.cloudy.gossip.serf.HostAddress;
 import community.cloudy.gossip.serf.KeyReport;
 import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.OwnAddress;
@@ -44,6 +46,8 @@ public final class SerfCommunity implements Community {
   private final Discovery discovery;
   private final Optional<RpcServer> rpc;
   private final OtherNetworks others;
+  private final NetworkWatch network;
+  private volatile List<HostAddress> reachable = HostNetwork.current().reachable();
   private volatile Optional<GossipPort> port = Optional.empty();
   private volatile Optional<SerfRevocations> revocations = Optional.empty();
 
@@ -52,12 +56,25 @@ public final class SerfCommunity implements Community {
       HeardQueries queries,
       Discovery discovery,
       Optional<RpcServer> rpc,
-      OtherNetworks others) {
+      OtherNetworks others,
+      Changes changes) {
     this.serf = serf;
     this.queries = queries;
     this.discovery = discovery;
     this.rpc = rpc;
     this.others = others;
+    network = NetworkWatch.onChange(() -> follow(HostNetwork.current(), changes));
+  }
+
+  private void follow(HostNetwork host, Changes changes) {
+    serf.networkChanged(host.addresses());
+    discovery.networkChanged();
+    changes.activity().changed();
+    if (!host.reachable().equals(reachable)) {
+      reachable = host.reachable();
+      // Behind NAT the box gets another address without any news from gossip.
+      serf.scheduler().schedule(0, () -> changes.signalMember(serf.localMember().name()));
+    }
   }
 
   /**
@@ -119,7 +136,8 @@ public final class SerfCommunity implements Community {
           queries,
           discovery,
           gossip.rpc().map(address -> openRpc(serf, address, gossip, left)),
-          others);
+          others,
+          news.changes());
     } catch (RuntimeException e) {
       discovery.close();
       throw e;
@@ -362,6 +380,7 @@ public final class SerfCommunity implements Community {
 
   @Override
   public void close() {
+    network.close();
     rpc.ifPresent(RpcServer::close);
     revocations.ifPresent(SerfRevocations::close);
     discovery.close();

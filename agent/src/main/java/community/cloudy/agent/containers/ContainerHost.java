@@ -20,6 +20,7 @@ import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineConfig;
 import community.cloudy.containers.engine.SubnetPool;
 import community.cloudy.containers.images.UnusedImages;
+import community.cloudy.containers.network.NetworkWatch;
 import community.cloudy.containers.policy.Policy;
 import community.cloudy.containers.policy.Settings;
 import community.cloudy.containers.stacks.Compose;
@@ -36,6 +37,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -65,6 +67,7 @@ public final class ContainerHost implements AutoCloseable {
   private final Activation activation;
   private final Maintenance maintenance;
   private final HouseholdPorts household;
+  private volatile Optional<NetworkWatch> network = Optional.empty();
   private final PrivateFirewall firewall;
   private final AtomicReference<InetAddress> address;
   private final TaskQueue timer = TaskQueue.serial("disks");
@@ -197,14 +200,18 @@ public final class ContainerHost implements AutoCloseable {
             DISKS,
             DISKS,
             () -> {
-              // Behind NAT the box gets another address without a change in the community.
-              host.follow(community.listenAddress());
               host.firewall.poll();
               host.keeper.poll();
               host.household.follow(community.listenAddress());
             },
             log,
             "look for missing disks");
+    Runnable follow =
+        () -> {
+          host.follow(community.listenAddress());
+          host.household.follow(community.listenAddress());
+        };
+    host.network = Optional.of(NetworkWatch.onChange(() -> host.timer.execute(follow)));
     return host;
   }
 
@@ -303,6 +310,7 @@ public final class ContainerHost implements AutoCloseable {
   /** Ends all streams and stops looking; containers run on. */
   @Override
   public void close() {
+    network.ifPresent(NetworkWatch::close);
     timer.close();
     apps.close();
     keeper.close();

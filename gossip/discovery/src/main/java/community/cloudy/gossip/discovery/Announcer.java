@@ -192,4 +192,8 @@ final class Announcer {
   void close() {
     link.ifPresent(LinkPresence::close);
   }
+
+  void networkChanged() {
+    link.ifPresent(LinkPresence::networkChanged);
+  }
 }

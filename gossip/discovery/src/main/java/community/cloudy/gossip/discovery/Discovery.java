@@ -169,6 +169,11 @@ public final class Discovery implements AutoCloseable {
     listener.onEvent(witnessing.heard(event));
   }
 
+  /** Has mDNS follow the host's addresses now, and not within a minute. Returns at once. */
+  public void networkChanged() {
+    scheduler.schedule(0, announcer::networkChanged);
+  }
+
   /** Changes the owner's tags, which come before what legacy nodes are told. */
   public CompletableFuture<Void> updateTags(Map<String, String> set, Set<String> remove) {
     return mirror.updateTags(set, remove);

@@ -39,6 +39,7 @@ final class LinkPresence implements AutoCloseable {
   private final Map<String, Advert> shown = new HashMap<>();
   private final boolean nameOnly;
   private boolean closed;
+  private volatile List<InetAddress> used = List.of();
 
   private LinkPresence(DiscoveryConfig config, Serf serf, Scheduler scheduler, Executor worker) {
     this.serf = serf;
@@ -73,13 +74,28 @@ final class LinkPresence implements AutoCloseable {
       return;
     }
     scheduler.schedule(REFRESH, this::refresh);
+    update(true);
+  }
+
+  /** Asks nobody if only containers' links have changed. On the event loop. */
+  void networkChanged() {
+    if (!closed) {
+      update(false);
+    }
+  }
+
+  private void update(boolean always) {
     byte[] own = serf.localMember().endpoint().address().array();
     worker.execute(
         () -> {
           try {
             // The name of a node on loopback would lead to an address at which it is not.
             if (!nameOnly || !InetAddress.getByAddress(own).isLoopbackAddress()) {
-              link.refresh(LinkDiscovery.usableAddresses());
+              List<InetAddress> now = LinkDiscovery.usableAddresses();
+              if (always || !now.equals(used)) {
+                used = now;
+                link.refresh(now);
+              }
             }
           } catch (SocketException | UnknownHostException e) {
             log.warn("Could not list the network interfaces: {}", e.getMessage());

@@ -124,7 +124,7 @@ final class Bind implements ServiceInstance<BindSettings> {
     repeated.add(context.every(Subdomains.PERIOD, () -> checkZones(false)));
     repeated.add(context.every(Duration.ofSeconds(30), this::refreshBlocklists));
     refreshBlocklists();
-    repeated.add(context.every(Duration.ofSeconds(15), this::followHousehold));
+    repeated.add(context.follow(Duration.ofSeconds(15), this::followHousehold));
     repeated.add(context.every(settings.guifi().every(), this::importNowAndThen));
   }
 
@@ -379,10 +379,12 @@ final class Bind implements ServiceInstance<BindSettings> {
     return configuration.policies();
   }
 
-  private synchronized void followHousehold() {
+  private synchronized boolean followHousehold() {
     if (context.mode() == RunMode.PROCESS && configuration.hasHouseholdChanged()) {
       readAgain();
+      return false;
     }
+    return true;
   }
 
   private void importNowAndThen() {

@@ -245,8 +245,8 @@ public interface ModuleContext {
 
   /**
    * As {@link #every}, for a task that follows the node's state. On an idle node it runs only twice
-   * a minute, until the catalogue, a module, a container or an agreement changes, or the API is
-   * told to change anything.
+   * a minute, until the catalogue, a module, a container, the network or an agreement changes, or
+   * the API is told to change anything.
    *
    * @param task returns whether it has nothing left to wait for; if not, it keeps its period
    */

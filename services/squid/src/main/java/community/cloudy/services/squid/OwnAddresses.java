@@ -3,6 +3,7 @@ package community.cloudy.services.squid;
 import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.gossip.serf.HostAddress;
 import community.cloudy.settings.Network;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -24,6 +25,15 @@ record OwnAddresses(Set<String> addresses, Set<String> containers) {
 
   static OwnAddresses now() {
     return of(HostNetwork.current().addresses());
+  }
+
+  /** For the access rules, which would otherwise miss a new bridge until their next update. */
+  static OwnAddresses fresh() {
+    try {
+      return of(HostNetwork.read().addresses());
+    } catch (IOException e) {
+      return now();
+    }
   }
 
   static OwnAddresses of(List<HostAddress> all) {

@@ -27,7 +27,7 @@ record Vicinity(ModuleContext context, SquidFolders folders, Paces paces) {
    */
   Surroundings now(
       SquidSettings settings, List<Surroundings.Parent> current, Optional<FederationList> list) {
-    OwnAddresses own = OwnAddresses.now();
+    OwnAddresses own = OwnAddresses.fresh();
     return new Surroundings(
         context.node(),
         folders.work(),
