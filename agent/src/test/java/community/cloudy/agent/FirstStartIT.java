@@ -140,6 +140,31 @@ final class FirstStartIT {
   }
 
   @Test
+  void aBoxThatBootsBeforeItsRouterKeepsTheCertificateOfItsSetup() throws Exception {
+    boxes.get("a").run("ip addr flush dev eth0");
+    Path own = launch("a", "a", "# Nothing is set yet.\n");
+    await().until(() -> Files.readString(own.resolve("log")).contains("Started name="));
+    boxes.get("a").up("eth0", "10.77.0.1/24");
+    await().until(() -> Files.readString(own.resolve("log")).contains("in a browser: http"));
+    Path saved = Files.copy(own.resolve("state/tls/node.pem"), folder.resolve("saved.pem"));
+    String visit = "curl -fsS --cacert " + saved + " https://10.77.0.1:7000/";
+    Namespace owner = boxes.get("b");
+    owner.run(visit);
+
+    send("a", code(own), "name=attic");
+    awaitDashboard("a");
+
+    owner.run(visit);
+    boxes.get("a").up("eth0", "10.77.0.9/24");
+    Path password = Files.writeString(folder.resolve("password"), PASSWORD);
+    await().until(() -> Files.readString(own.resolve("log")).contains("hosts=[10.77.0.9]"));
+    String login =
+        "env HOME=%s %s login admin --password-file %s --api https://10.77.0.9:7000 --ca %s"
+            .formatted(folder, CLOUDY, password, saved);
+    await().ignoreExceptions().untilAsserted(() -> owner.run(login));
+  }
+
+  @Test
   void aCommunityBeginsAndGrowsInABrowser() throws Exception {
     Path first = start("a");
     assertThat(get("a", "http://10.77.0.1/")).contains("href=\"https://10.77.0.1:7000/\"");
