@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import community.cloudy.services.spi.Subject.Kind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -109,6 +110,22 @@ final class TestRulesTest {
       String text = Files.readString(pom);
       if (text.contains("awaitility") && !pom.endsWith("serf/pom.xml")) {
         assertThat(text).as("%s", pom).containsPattern("cloudy-serf<(.*\\s+){1,2}<type>test-jar");
+      }
+    }
+  }
+
+  @Test
+  void eachKindOfSubjectHasATestThatBreaksItAndOneThatStopsItsProbe() throws IOException {
+    Pattern mark = Pattern.compile("@(BreaksSubject|StopsProbe)\\([^)]*\\)");
+    List<String> marks = new ArrayList<>();
+    for (Path file : files("src/test/java", ".java")) {
+      mark.matcher(Files.readString(file)).results().forEach(it -> marks.add(it.group()));
+    }
+    for (Kind kind : Stream.of(Kind.values()).filter(Kind::expires).toList()) {
+      for (String annotation : List.of("@BreaksSubject", "@StopsProbe")) {
+        assertThat(marks)
+            .as("%s(Kind.%s)", annotation, kind)
+            .anyMatch(it -> it.startsWith(annotation) && it.contains("Kind." + kind));
       }
     }
   }
