@@ -48,7 +48,7 @@ record OwnFindings(Node node, List<ModuleState> modules, List<Stack> stacks) {
     List<Finding> found =
         new ArrayList<>(
             issues.stream()
-                .map(it -> it.isStale() ? it.needing(List.of(own.subject())) : it)
+                .map(it -> it.isStale() ? it.needing(probeNeeds(it.subject(), own.subject())) : it)
                 .toList());
     if (issues.isEmpty() || own.isStale()) {
       found.add(own);
@@ -65,12 +65,20 @@ record OwnFindings(Node node, List<ModuleState> modules, List<Stack> stacks) {
                     issues.stream()
                         .filter(it -> it.subject().equals(own.subject()))
                         .findFirst()
-                        .orElse(own)))
+                        .orElse(own)
+                        .about(own.subject(), node.modules().observed(id))))
             .listing(subjects)
             .examining(it -> !isDropped.test(it) && !node.modules().probes(id, it.kind()))
             .notSeeing(it -> !isReliable && !isDropped.test(it))
             .needing(Subject.NETWORK);
     return state.evidence().has("engine-unreachable") ? check.needing(Subject.ENGINE) : check;
+  }
+
+  /** A module's site is named after the service that it leads to. */
+  private static List<Subject> probeNeeds(Subject subject, Subject module) {
+    return subject.kind() == Kind.SITE
+        ? List.of(module, Kind.SERVICE.of(subject.name()))
+        : List.of(module);
   }
 
   private static Finding ofHealth(ModuleState state, Instant now) {

@@ -23,11 +23,13 @@ import community.cloudy.services.spi.Messenger;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.ModuleSignature;
 import community.cloudy.services.spi.People;
+import community.cloudy.services.spi.ProbeResults;
 import community.cloudy.services.spi.ProcessSpec;
 import community.cloudy.services.spi.Readiness;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
+import community.cloudy.services.spi.Subject;
 import community.cloudy.services.spi.Tally;
 import community.cloudy.services.spi.Workload;
 import community.cloudy.services.spi.carry.Apps;
@@ -354,5 +356,14 @@ record HostContext(
   @Override
   public void measured() {
     shared.measured().accept(id);
+  }
+
+  @Override
+  public ProbeResults probeResults(Subject.Kind kind, Duration period, int confirmations) {
+    ProbeResults results = ModuleContext.super.probeResults(kind, period, confirmations);
+    if (kind == Subject.Kind.MODULE) {
+      group.setOwnResults(results);
+    }
+    return results;
   }
 }

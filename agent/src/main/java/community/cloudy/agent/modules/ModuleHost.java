@@ -488,6 +488,11 @@ public final class ModuleHost implements AutoCloseable {
     return one(id).instance().filter(it -> it.hasStoppedChecking(subject)).isPresent();
   }
 
+  /** Returns when a module was last checked. */
+  public Optional<Instant> observed(String id) {
+    return group(id).observed();
+  }
+
   /** Tells whether a module lists all its subjects of a kind. */
   public boolean probes(String id, Subject.Kind kind) {
     return one(id).results().stream().anyMatch(it -> it.kind() == kind);

@@ -84,6 +84,10 @@ final class DnsCommandIT {
     assertThat(run("dns", "import", folder.resolve("mill.test.zone").toString()))
         .contains("mill.test: 0 more records, 0 fewer.");
 
+    int unused = shell.run("doctor", "--probe", "--subjects");
+    assertThat(shell.takeOut())
+        .containsPattern("zone mill.test +ok +\\d{4}-")
+        .containsPattern("module bind +ok +\\d{4}-");
     run("dns", "forget", "mill.test");
     assertThat(run("dns", "zones")).doesNotContain("mill.test");
   }

@@ -46,6 +46,7 @@ final class Supervised implements Workload {
   private Set<String> replaced = Set.of();
   private long changedAt;
   private volatile long expiresAt;
+  private volatile Optional<Instant> observed = Optional.empty();
   private volatile boolean isAnnounced = true;
 
   Supervised(
@@ -185,6 +186,7 @@ final class Supervised implements Workload {
     boolean works = seen.state() == Health.State.OK;
     boolean worked = wishes.state().phase() == Phase.RUNNING;
     show(works || worked ? Phase.RUNNING : Phase.STARTING, seen);
+    observed = Optional.of(clock.instant());
     wishes.looked(look);
   }
 
@@ -270,6 +272,10 @@ final class Supervised implements Workload {
     if (announced && !before) {
       wishes.wake();
     }
+  }
+
+  Optional<Instant> observed() {
+    return observed;
   }
 
   boolean isClosed() {
