@@ -2,8 +2,8 @@ package community.cloudy.agent.api;
 
 import community.cloudy.agent.config.ApiConfig;
 import community.cloudy.agent.config.TlsKeyPair;
-import community.cloudy.agent.pages.BundleKeyManager;
 import community.cloudy.agent.pages.CertificateBundle;
+import community.cloudy.agent.pages.CertificateSelector;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -45,7 +45,7 @@ final class TlsFiles {
           return bundle.isEmpty()
               ? super.getKeyManagers(store)
               : new KeyManager[] {
-                new BundleKeyManager(bundle::get, it -> localAddresses.getOrDefault(it, ""))
+                new CertificateSelector(bundle::get, it -> localAddresses.getOrDefault(it, ""))
               };
         }
       };

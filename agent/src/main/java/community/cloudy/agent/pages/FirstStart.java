@@ -57,7 +57,7 @@ public final class FirstStart implements AutoCloseable {
     shown = certificate.forSetup(List.of());
     this.setup = setup;
     this.again = again;
-    BundleKeyManager keys = new BundleKeyManager(() -> shown, any -> "");
+    CertificateSelector keys = new CertificateSelector(() -> shown, any -> "");
     door = new Listener(this::answer, AT_ONCE, Optional.of(AnyIssuer.context(keys)));
   }
 

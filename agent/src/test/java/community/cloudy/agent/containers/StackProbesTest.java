@@ -25,6 +25,7 @@ import community.cloudy.services.spi.StopsProbe;
 import community.cloudy.services.spi.Subject.Kind;
 import community.cloudy.services.spi.SubjectStatus;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,7 +54,7 @@ final class StackProbesTest {
 
   @BeforeEach
   void start(@TempDir Path folder) throws IOException {
-    server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
         "/",
         it -> {

@@ -71,7 +71,7 @@ final class Resolver {
    * @param files those it was made from
    * @param run what is executed; only if nothing is refused
    * @param variables those that the files refer to
-   * @param notes what the person should know, a sentence each
+   * @param otherNotes what the person should know, a sentence each
    */
   record Resolved(
       StackFiles files,

@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  * Shows each client the certificate for the name that it asks for (SNI), or else for the address at
  * which it has connected. The alias is that host.
  */
-public final class BundleKeyManager extends X509ExtendedKeyManager {
+public final class CertificateSelector extends X509ExtendedKeyManager {
   private final Supplier<CertificateBundle> bundle;
   private final Function<SSLEngine, String> localAddress;
 
   /** Takes what gives the local address of a connection, or an empty text if that is unknown. */
-  public BundleKeyManager(
+  public CertificateSelector(
       Supplier<CertificateBundle> bundle, Function<SSLEngine, String> localAddress) {
     this.bundle = bundle;
     this.localAddress = localAddress;
