@@ -11,7 +11,7 @@ from lab.box import Box
 from lab.engine import docker
 from lab.rest import Refusal
 
-from . import checks
+from . import alerts, checks
 from .app import App
 from .expect import sees, soon
 from .home import SECOND_DISK, Home, Json, finish, has_ended
@@ -169,6 +169,18 @@ class Story:
         self.home.attic.shut_down()
         self.home.attic.power_on()
 
+    def reboot_without_alerts(self) -> None:
+        if self.home.runs_release:
+            self.reboot()
+            return
+        expected = alerts.subscribe(self.home)
+        self.reboot()
+        for app in list(self.apps):
+            self.require_open(app)
+        for subject, text in alerts.collect(self.home).items():
+            if subject not in expected:
+                self.faults.append(f"{self.step}: a false alert about {subject}: {text}")
+
     def cut_power(self) -> None:
         self.home.attic.cut_power()
         self.home.attic.power_on()
@@ -268,7 +280,7 @@ STEPS: dict[str, Callable[[Story], None]] = {
     "fail-update": lambda story: story.each(fail_update),
     "cancel-update": lambda story: story.each(cancel_update),
     "kill-update": lambda story: story.each(kill_update, at_once=1),
-    "reboot": Story.reboot,
+    "reboot": Story.reboot_without_alerts,
     "cut-power": Story.cut_power,
     "fail-over": Story.fail_over,
     "lose-box": Story.lose_box,
