@@ -27,6 +27,8 @@ import community.cloudy.services.spi.SubjectStatus;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,6 +49,7 @@ final class StackProbesTest {
   private volatile int status = 200;
   private final AtomicInteger visits = new AtomicInteger();
   private long nanos;
+  private int port;
   private HttpServer server;
   private Engine engine;
   private Stacks stacks;
@@ -63,6 +66,7 @@ final class StackProbesTest {
           it.close();
         });
     server.start();
+    port = server.getAddress().getPort();
     Path socket = folder.resolve("no-engine");
     InstantSource clock = InstantSource.system();
     engine =
@@ -108,8 +112,7 @@ final class StackProbesTest {
             health,
             Instant.EPOCH,
             Map.of(ComposeLabels.SERVICE, "web", "cloudy.service.type", "website"),
-            List.of(
-                new PublishedPort("127.0.0.1", server.getAddress().getPort(), 80, Protocol.TCP)),
+            List.of(new PublishedPort("127.0.0.1", port, 80, Protocol.TCP)),
             List.of());
     return new Stack(
         "blog",
@@ -153,6 +156,18 @@ final class StackProbesTest {
 
     probes.round(List.of(), any -> false);
     assertThat(stacks.hooks().siteProblem("blog")).as("for the next stack of its name").isEmpty();
+  }
+
+  @Test
+  void aSiteWhoseListenQueueIsFullFails() throws IOException {
+    try (ServerSocket hung = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        Socket first = new Socket();
+        Socket second = new Socket()) {
+      first.connect(hung.getLocalSocketAddress());
+      second.connect(hung.getLocalSocketAddress());
+      port = hung.getLocalPort();
+      assertThat(afterRounds(1, "a").evidence().code()).isEqualTo("site-silent");
+    }
   }
 
   @Test

@@ -212,7 +212,7 @@ public record RunningApps(Engine engine, Supplier<FrontDoor> door, Supplier<Stri
   /**
    * Opens one site of a stack, and returns what a visitor would find wrong.
    *
-   * @throws IOException if nothing accepts a connection
+   * @throws IOException if the connection is refused
    */
   public Optional<Message> visit(String stack, Container site, Optional<App> app)
       throws IOException {

@@ -8,6 +8,7 @@ import community.cloudy.base.http.HttpReply;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Locale;
@@ -38,7 +39,7 @@ record SiteVisit(
   /**
    * Returns what is wrong; empty if a visitor gets a page or a login.
    *
-   * @throws IOException if nothing accepts a connection, which says nothing of the app
+   * @throws IOException if the connection is refused, which says nothing of the app
    */
   Optional<Message> problem(URI start) throws IOException {
     Map<String, String> cookies = new TreeMap<>();
@@ -63,6 +64,9 @@ record SiteVisit(
         } catch (IOException | IllegalArgumentException e) {
           return Optional.of(Message.of("site-silent", at.toString(), e));
         }
+      } catch (SocketTimeoutException e) {
+        // Visitors have filled the listen queue of an app that hangs.
+        return Optional.of(Message.of("site-silent", at.toString(), e));
       }
       if (!origins.containsKey(origin(at))) {
         return isAstray(start, at)
