@@ -53,10 +53,10 @@ final class FolderProbes {
     } else if (folder.hasErrors()) {
       String why =
           folder.troubles().stream().findFirst().map(Trouble::reason).orElse(folder.error());
-      // The module fails too, which sends the alert.
+      // The module fails too, but its evidence is announced and so names no folder.
       results.failed(
           id,
-          Issue.warning(
+          Issue.failing(
               subject,
               Message.of("folder-not-synchronised", folder.label(), Message.uncoded(why)),
               now));
