@@ -42,6 +42,9 @@ public record BackupEvidence(Node node) {
     Optional<OffSite> offSite = node.modules().offSite();
     Optional<Instant> sheetSaved = sheet().saved();
     ImageEvidence images = new ImageEvidence(host.stacks());
+    // Without their disk, the list of backups is empty, which does not mean that none was made.
+    Optional<Message> missingDisk =
+        backups.disk().missing().map(it -> Message.of("doctor-backup-disk", it));
     List<Verdict> all = new ArrayList<>();
     for (String stack : host.stacks().names()) {
       Optional<OffSite.Held> copy = offSite.flatMap(it -> it.newest(stack));
@@ -52,7 +55,8 @@ public record BackupEvidence(Node node) {
               unsaved.stream().filter(it -> it.stack().equals(stack)).findFirst(),
               backups.coverage().of(stack),
               Optional.ofNullable(unreadable.get(stack))
-                  .or(() -> host.stacks().storage().layers().problem(stack)),
+                  .or(() -> host.stacks().storage().layers().problem(stack))
+                  .or(() -> missingDisk.filter(any -> schedules.of(stack).isPresent())),
               schedules.loss(stack),
               saved.stream()
                   .filter(it -> it.stack().equals(stack))

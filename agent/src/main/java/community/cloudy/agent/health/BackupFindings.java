@@ -57,15 +57,15 @@ final class BackupFindings {
         now,
         () -> {
           List<Finding> found = of(node, verdicts::addAll).stream().map(dependent).toList();
-          Check check = Check.of("backup", now, found);
-          return found.stream().anyMatch(it -> it.is(Diagnosis.BACKUP_DISK))
-              ? check.notSeeing(any -> true)
-              : check.listing(
+
+          return Check.of("backup", now, found)
+              .listing(
                   verdicts.stream()
                       .filter(it -> it.schedule().isPresent())
                       .map(BackupFindings::subject)
                       .map(dependent)
-                      .toList());
+                      .toList())
+              .notSeeing(any -> found.stream().anyMatch(it -> it.is(Diagnosis.BACKUP_DISK)));
         });
   }
 
