@@ -311,10 +311,36 @@ final class OutagesIT {
       bash.said("echo 500 >disk/blog/status");
       assertThat(subjects()).containsPattern("site blog/web +failing");
       awaitAlerts("stack blog: Visitors of");
+      node.close();
+      // Without its pace, it makes no visit for ten seconds.
+      startAgent(" -Dcloudy.pace=1");
+      assertThat(node.run("doctor", "--subjects").output())
+          .containsPattern("stack blog +(unknown|failing)");
+      node.close();
+      startAgent("");
       bash.said("echo 200 >disk/blog/status");
       awaitAlerts("stack blog works again");
     } finally {
       eventually(() -> cloudy("stack rm --no-backup blog"));
+    }
+    awaitCalm();
+  }
+
+  @Test
+  void aContainerThatKeepsCrashingFailsBetweenItsCrashesToo() throws Exception {
+    bash.said("mkdir disk/loop");
+    create(
+        "loop",
+        "restart: always, entrypoint: [sh, -c, 'while sleep 3; do test ! -e /data/bad || exit 1; done'], volumes: ['%s/disk/loop:/data']"
+            .formatted(folder));
+    try {
+      bash.said("touch disk/loop/bad");
+      awaitAlerts("stack loop: The service app keeps crashing");
+      assertThat(node.run("stack", "ls").output()).containsPattern("loop +failing");
+      bash.said("rm disk/loop/bad");
+      awaitAlerts("stack loop works again");
+    } finally {
+      eventually(() -> cloudy("stack rm --no-backup loop"));
     }
     awaitCalm();
   }

@@ -107,6 +107,7 @@ public final class ContainerHost implements AutoCloseable {
                 new Trials(engine, stacks, DiskFloor.USUAL)::sweep,
                 adopted::restore,
                 stacks::restore));
+    keeper.onCrash(probes.crashes()::add);
   }
 
   /**

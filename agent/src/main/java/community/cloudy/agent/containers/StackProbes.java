@@ -1,6 +1,7 @@
 package community.cloudy.agent.containers;
 
 import community.cloudy.base.Message;
+import community.cloudy.base.Printable;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.apps.FrontDoor;
@@ -30,7 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Visits each site of each stack that should run, and notes for how long stacks have been starting.
+ * Visits each site of each stack that should run, and notes which stacks keep starting or crashing.
  * Thread-safe.
  */
 public final class StackProbes {
@@ -49,6 +50,7 @@ public final class StackProbes {
   private final InstantSource clock;
   private final ProbeResults sites;
   private final ProbeResults starting;
+  private final CrashLoops crashes;
   private final Map<String, Visits> visits = new HashMap<>();
   private Set<String> known = Set.of();
 
@@ -82,6 +84,39 @@ public final class StackProbes {
     this.clock = clock;
     sites = new ProbeResults(Kind.SITE, STEADY, CONFIRMATIONS, clock, nanos);
     starting = new ProbeResults(Kind.STACK, STEADY, 1, clock, nanos);
+    crashes = new CrashLoops(nanos);
+  }
+
+  CrashLoops crashes() {
+    return crashes;
+  }
+
+  /** Returns which service of a stack keeps crashing, if one does. */
+  public Optional<Message> crashLoop(Stack stack) {
+    return crashed(stack, Health.State.FAILING).map(it -> Message.of("stack-crash-loop", it));
+  }
+
+  /** Returns why a stack is not known to work although its containers run. */
+  public Optional<Message> doubt(Stack stack) {
+    return crashLoop(stack)
+        .or(() -> crashed(stack, Health.State.UNKNOWN).map(it -> Message.of("stack-crashed", it)))
+        .or(
+            () ->
+                sites(stack).stream()
+                    .filter(it -> it.state() != Health.State.OK)
+                    .map(SubjectStatus::evidence)
+                    .findFirst());
+  }
+
+  private Optional<String> crashed(Stack stack, Health.State state) {
+    return stack.services().orElse(List.of()).stream()
+        .filter(
+            it ->
+                stack.managed()
+                    && stack.up()
+                    && it.containers().stream().anyMatch(one -> crashes.of(one.id()) == state))
+        .map(it -> Printable.of(it.name()))
+        .findFirst();
   }
 
   /** Returns the status of each site of a stack. None is ok while its container does not work. */
@@ -236,12 +271,16 @@ public final class StackProbes {
   private void showOnStack(Stack stack) {
     List<SubjectStatus> own =
         sitesOf(stack).flatMap(it -> sites.status(it.name()).stream()).toList();
-    Optional<SubjectStatus> failing =
-        own.stream().filter(it -> it.state() == Health.State.FAILING).findFirst();
+    Optional<Message> failing =
+        crashLoop(stack)
+            .or(
+                () ->
+                    own.stream()
+                        .filter(it -> it.state() == Health.State.FAILING)
+                        .map(SubjectStatus::evidence)
+                        .findFirst());
     if (failing.isPresent() || own.stream().allMatch(it -> it.state() == Health.State.OK)) {
-      stacks
-          .hooks()
-          .siteProblem(stack.name(), failing.map(it -> it.evidence().toString()).orElse(""));
+      stacks.hooks().siteProblem(stack.name(), failing.map(Message::toString).orElse(""));
     }
   }
 }

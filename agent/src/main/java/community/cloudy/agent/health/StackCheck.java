@@ -102,8 +102,8 @@ final class StackCheck {
         Finding finding =
             Finding.of(site, Map.of("stack", stack.name())).needing(List.of(REVERSE_PROXY));
         subjects.add(finding);
-        // The failure of a site is reported as that of its stack.
-        if (site.state() == Health.State.UNKNOWN && StackState.of(stack) == StackState.OK) {
+        // Otherwise its stack already shows how it is.
+        if (finding.isStale() && StackState.of(stack) == StackState.OK) {
           found.add(finding);
         }
       }
@@ -116,7 +116,14 @@ final class StackCheck {
     Subject subject = Kind.STACK.of(Printable.of(stack.name()));
     return switch (StackState.of(stack)) {
       case OK ->
-          Optional.of(Finding.of(subject, Health.State.OK, Message.of("doctor-stack-runs"), now));
+          Optional.of(
+              host.probes()
+                  .doubt(stack)
+                  .map(why -> Finding.of(subject, Health.State.UNKNOWN, why, now))
+                  .orElseGet(
+                      () ->
+                          Finding.of(
+                              subject, Health.State.OK, Message.of("doctor-stack-runs"), now)));
       case STARTING ->
           Optional.of(Finding.of(host.probes().starting(stack), Map.of("stack", stack.name())));
       case SAVING ->
@@ -208,9 +215,16 @@ final class StackCheck {
     }
   }
 
-  private static Optional<Finding> ofStack(Stack stack) {
+  private Optional<Finding> ofStack(Stack stack) {
     if (StackState.of(stack) == StackState.FAILING) {
-      return Optional.of(ill(stack));
+      return host.probes()
+          .crashLoop(stack)
+          .map(
+              it ->
+                  Issue.failing(Kind.STACK.of(stack.name()).toString(), it, now)
+                      .withFix(Message.of("doctor-stack-ill-fix", stack.name())))
+          .map(it -> Finding.of(it, Map.of("stack", stack.name())))
+          .or(() -> Optional.of(ill(stack)));
     }
     String name = Printable.of(stack.name());
     return Optional.of(Printable.plain(stack.problem()))

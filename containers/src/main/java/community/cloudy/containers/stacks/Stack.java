@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param saving whether it stands still only because it is being saved
  * @param swarm whether the Swarm runs it that this node manages
  * @param services what the engine has of it; empty while the engine does not answer
- * @param siteProblem why visitors cannot open its site although it runs; empty if nothing is known
+ * @param siteProblem why it cannot be used although it runs; empty if nothing is known
  * @param creating whether its first version is being applied
  */
 public record Stack(

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +48,7 @@ public final class StackKeeper implements EngineListener, AutoCloseable {
   private final TaskQueue timer = TaskQueue.serial("stack-timer");
   private final Runnable leave;
   private volatile boolean reachable;
+  private volatile Consumer<String> crashed = any -> {};
 
   /** Has {@code works} done, one after the other, whenever the engine has come back. */
   public StackKeeper(Engine engine, Stacks stacks, List<Runnable> works) {
@@ -55,6 +57,11 @@ public final class StackKeeper implements EngineListener, AutoCloseable {
     leave = engine.listen(this);
     var unused =
         timer.scheduleWithFixedDelay(this::runDue, TICK_SECONDS, TICK_SECONDS, TimeUnit.SECONDS);
+  }
+
+  /** Tells one listener the id of each container that fails by itself; it must be quick. */
+  public void onCrash(Consumer<String> listener) {
+    crashed = listener;
   }
 
   /** Leaves threads free for events. A controller that gets none stays due. */
@@ -96,6 +103,9 @@ public final class StackKeeper implements EngineListener, AutoCloseable {
       String service = event.attributes().getOrDefault(ComposeLabels.SERVICE, "");
       boolean well = event.attributes().getOrDefault("exitCode", "").equals("0");
       if (byItself && !stack.isEmpty() && !service.isEmpty()) {
+        if (!well) {
+          crashed.accept(event.id());
+        }
         threads.execute(() -> note(stack, service, !well));
       }
     }
