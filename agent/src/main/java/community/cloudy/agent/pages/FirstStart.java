@@ -91,7 +91,8 @@ public final class FirstStart implements AutoCloseable {
     return addresses;
   }
 
-  private void look() {
+  /** Opens the pages at the present addresses, and returns these. */
+  private synchronized List<InetAddress> look() {
     List<InetAddress> now = addresses();
     if (!now.equals(told)) {
       try {
@@ -106,6 +107,7 @@ public final class FirstStart implements AutoCloseable {
       told = now;
       now.forEach(this::tell);
     }
+    return now;
   }
 
   private void tell(InetAddress address) {
@@ -119,14 +121,14 @@ public final class FirstStart implements AutoCloseable {
 
   /** Returns where a browser finds the pages now. */
   public List<String> urls() {
-    return addresses().stream()
+    return look().stream()
         .map(at -> plain.problem().isEmpty() ? url("http", at, ports.plain, 80) : secure(at))
         .toList();
   }
 
   /** Returns where the form itself is. */
   public List<String> formUrls() {
-    return addresses().stream().map(this::secure).toList();
+    return look().stream().map(this::secure).toList();
   }
 
   private String secure(InetAddress address) {
