@@ -136,6 +136,6 @@ public record Notices(Services services, boolean listedOnly, InstantSource clock
     TaskQueue timer = TaskQueue.serial("notices");
     Duration pause = Duration.ofMinutes(10);
     var unused = Recurring.begin(timer, pause, pause, this::removeIfOver, log, "end a notice");
-    return timer::close;
+    return timer;
   }
 }

@@ -52,7 +52,7 @@ public record Hosting(Node node, ContainerHost host) {
             this::publish,
             log,
             "announce the hosting");
-    return timer::close;
+    return timer;
   }
 
   Tenancy tenancy() {
