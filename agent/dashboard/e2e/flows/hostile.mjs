@@ -208,7 +208,7 @@ describe('what others write', () => {
     });
     const page = await open({ at: 'modules/graphs', size: 'phone', locale: 'en' });
     await inert(page, 'modules/graphs', MARKUP);
-    await page.getByRole('button', { name: MARKUP }).click();
+    await page.getByRole('button', { name: MARKUP, exact: true }).click();
     await page.getByRole('heading', { level: 2, name: MARKUP }).first().waitFor();
     await inert(page, 'modules/graphs', MARKUP);
     await goTo(page, 'modules/bind');
