@@ -132,7 +132,7 @@ describe('the graph server', () => {
     const page = await open({ at: 'modules/graphs', locale: 'en', size: 'phone' });
     const form = card(page, t.addDevice);
     await form.getByLabel(t.name).fill('Ràdio del terrat');
-    await form.getByLabel(t.address).fill('roof.example');
+    await form.getByLabel(t.address).fill('on the roof');
     await form.getByLabel(t.community).fill('a word');
     await button(form, t.add).click();
     await form.getByRole('alert').getByText('10.1.2.3').waitFor();
