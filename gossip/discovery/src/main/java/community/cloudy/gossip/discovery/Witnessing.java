@@ -78,7 +78,7 @@ final class Witnessing implements AutoCloseable {
     this.files = files;
     this.worker = worker;
     this.probe = probe;
-    watcher = new Watcher(scheduler, self, config.witness(), dads::knownOf, this::look, this::say);
+    watcher = Watcher.of(scheduler, self, config.witness(), dads::knownOf, this::look, this::say);
     dads.setWitness(config.witness());
     sampledAt = scheduler.nanoTime();
     savedAt = sampledAt;
@@ -167,7 +167,7 @@ final class Witnessing implements AutoCloseable {
   }
 
   private void say(Set<String> missed) {
-    log.info("Looked at services of others not_reached={}", missed.size());
+    log.info("Looked at services of others not_reached_or_declined={}", missed.size());
     if (missed.isEmpty()) {
       dads.withdraw(Statements.ID);
     } else {
@@ -179,7 +179,7 @@ final class Witnessing implements AutoCloseable {
    * Nobody is sent a check on another's word: first an agent of the community must have answered at
    * the address.
    */
-  private void look(Watcher.Sight sight, Consumer<Boolean> done) {
+  private void look(Watcher.Sight sight, Consumer<Health.State> done) {
     long now = scheduler.nanoTime();
     proven.values().removeIf(time -> now - time > PROVEN);
     if (proven.containsKey(sight.member())) {
@@ -193,32 +193,38 @@ final class Witnessing implements AutoCloseable {
             proven.put(sight.member(), now);
             check(sight, done);
           } else {
-            done.accept(false);
+            done.accept(Health.State.UNKNOWN);
           }
         });
   }
 
-  private void check(Watcher.Sight sight, Consumer<Boolean> done) {
+  private void check(Watcher.Sight sight, Consumer<Health.State> done) {
     try {
       threads.execute(
           () -> {
-            boolean reached = isReached(sight);
-            scheduler.schedule(0, () -> done.accept(reached));
+            Health.State result = probe(sight);
+            scheduler.schedule(0, () -> done.accept(result));
           });
     } catch (RejectedExecutionException e) {
       log.debug("not looking any more: the node is stopping");
     }
   }
 
-  private boolean isReached(Watcher.Sight sight) {
+  /** Returns unknown if no probe is made, as of an address of this machine. */
+  private Health.State probe(Watcher.Sight sight) {
     try {
       InetAddress address = InetAddress.getByAddress(sight.member().address().array());
+      if (NetworkInterface.getByInetAddress(address) != null) {
+        return Health.State.UNKNOWN;
+      }
       Target target = new Target(address.getHostAddress(), sight.port());
-      return NetworkInterface.getByInetAddress(address) == null
-          && probe.probe(sight.check(), target, TIMEOUT).state() == Health.State.OK;
+      // The owner gets an answer, so silence is a failure, also by UDP.
+      return probe.probe(sight.check(), target, TIMEOUT).state() == Health.State.OK
+          ? Health.State.OK
+          : Health.State.FAILING;
     } catch (UnknownHostException | SocketException | RuntimeException e) {
       log.debug("could not look at {}", sight, e);
-      return false;
+      return Health.State.UNKNOWN;
     }
   }
 

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What witnesses say at one moment. They only tell what they do not reach: who has been there for
- * as long as a look takes and says nothing reaches it.
+ * What witnesses say at one moment. They only tell what they do not reach or probe: who has been
+ * there for as long as a look takes and says nothing reaches it.
  *
  * @param now the moment, on the scheduler's clock
  * @param witnesses who looks at what
@@ -55,9 +55,13 @@ public record Sightings(long now, Witnesses witnesses, Map<String, Set<String>> 
     List<String> notBy = new ArrayList<>();
     for (Witnesses.Place one : witnesses.of(said.node())) {
       Set<String> missedBy = missed.getOrDefault(one.node(), Set.of());
-      if (!missedBy.isEmpty() && missedBy.contains(Statement.reference(said.key(), said.id()))) {
+      Health.State verdict =
+          missedBy.isEmpty()
+              ? Health.State.OK
+              : Statement.verdict(missedBy, Statement.reference(said.key(), said.id()));
+      if (verdict == Health.State.FAILING) {
         notBy.add(one.node());
-      } else if (now - heardAt > wait && now - one.since() > wait) {
+      } else if (verdict == Health.State.OK && now - heardAt > wait && now - one.since() > wait) {
         by.add(one.node());
       }
     }

@@ -18,9 +18,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What a witness says: the services it looks at and does not reach. It is an announcement like any
- * other, there only while there is something to say, so nodes that know nothing of witnesses keep
- * it and pass it on.
+ * What a witness says: the services that it does not reach, or declines to probe. It is an
+ * announcement like any other, there only while there is something to say, so nodes that know
+ * nothing of witnesses keep it and pass it on.
  */
 public final class Statement {
   /** Services that one names at most. */
@@ -36,8 +36,28 @@ public final class Statement {
   static String reference(NodeKey key, String id) {
     byte[] owner = key.raw().array();
     byte[] name = Bytes.utf8(id).array();
-    byte[] both = ByteBuffer.allocate(owner.length + name.length).put(owner).put(name).array();
-    byte[] hash = ByteBuffer.allocate(8).putLong(Digest.of(Bytes.wrap(both))).array();
+    return hashed(
+        Bytes.wrap(ByteBuffer.allocate(owner.length + name.length).put(owner).put(name).array()));
+  }
+
+  /**
+   * Returns the reference that says that a service was not probed. Older releases find no service
+   * for it.
+   */
+  static String declined(String reference) {
+    return hashed(Bytes.utf8(reference));
+  }
+
+  /** Returns what a witness that has stated these references says of one service. */
+  static Health.State verdict(Set<String> stated, String reference) {
+    if (stated.contains(reference)) {
+      return Health.State.FAILING;
+    }
+    return stated.contains(declined(reference)) ? Health.State.UNKNOWN : Health.State.OK;
+  }
+
+  private static String hashed(Bytes bytes) {
+    byte[] hash = ByteBuffer.allocate(8).putLong(Digest.of(bytes)).array();
     return Base64.getUrlEncoder().encodeToString(java.util.Arrays.copyOf(hash, 6));
   }
 

@@ -48,7 +48,7 @@ public final class Watcher {
   private final String self;
   private final boolean isWilling;
   private final Function<Predicate<String>, Collection<Dads.Known>> announced;
-  private final Eyes eyes;
+  private final Prober prober;
   private final Consumer<Set<String>> tell;
   private final Map<String, Witnesses.Place> places = new HashMap<>();
   private final Map<String, Watch> watches = new HashMap<>();
@@ -71,6 +71,16 @@ public final class Watcher {
   public interface Eyes {
     /** Makes a check once; {@code done} hears on the event loop whether the service was reached. */
     void look(Sight sight, Consumer<Boolean> done);
+  }
+
+  /** Probes a service, off the event loop. */
+  @FunctionalInterface
+  public interface Prober {
+    /**
+     * Makes a check once; {@code done} hears the result on the event loop, unknown if none was
+     * made.
+     */
+    void probe(Sight sight, Consumer<Health.State> done);
   }
 
   /**
@@ -105,11 +115,40 @@ public final class Watcher {
       Function<Predicate<String>, Collection<Dads.Known>> announced,
       Eyes eyes,
       Consumer<Set<String>> tell) {
+    this(
+        (sight, done) ->
+            eyes.look(
+                sight, reached -> done.accept(reached ? Health.State.OK : Health.State.FAILING)),
+        scheduler,
+        self,
+        isWilling,
+        announced,
+        tell);
+  }
+
+  /** Makes one whose probes may be declined; {@code tell} gets the references of those too. */
+  public static Watcher of(
+      Scheduler scheduler,
+      String self,
+      boolean isWilling,
+      Function<Predicate<String>, Collection<Dads.Known>> announced,
+      Prober prober,
+      Consumer<Set<String>> tell) {
+    return new Watcher(prober, scheduler, self, isWilling, announced, tell);
+  }
+
+  private Watcher(
+      Prober prober,
+      Scheduler scheduler,
+      String self,
+      boolean isWilling,
+      Function<Predicate<String>, Collection<Dads.Known>> announced,
+      Consumer<Set<String>> tell) {
     this.scheduler = scheduler;
     this.self = self;
     this.isWilling = isWilling;
     this.announced = announced;
-    this.eyes = eyes;
+    this.prober = prober;
     this.tell = tell;
     lastVisit = scheduler.nanoTime() - BETWEEN;
   }
@@ -223,7 +262,8 @@ public final class Watcher {
   public void heard(String node, Set<String> missed) {
     watches.forEach(
         (reference, watch) -> {
-          if (missed.contains(reference) != watch.missed && watch.isSharedWith(node)) {
+          if (missed.contains(reference) != (watch.verdict == Health.State.FAILING)
+              && watch.isSharedWith(node)) {
             watch.hurry();
           }
         });
@@ -262,8 +302,15 @@ public final class Watcher {
     Set<String> missed = new TreeSet<>();
     watches.forEach(
         (reference, watch) -> {
-          if (watch.missed) {
+          if (watch.verdict == Health.State.FAILING) {
             missed.add(reference);
+          }
+        });
+    // Failures come first in a full statement.
+    watches.forEach(
+        (reference, watch) -> {
+          if (watch.verdict == Health.State.UNKNOWN && missed.size() < Statement.MOST) {
+            missed.add(Statement.declined(reference));
           }
         });
     if (!stopped && !missed.equals(told)) {
@@ -282,15 +329,16 @@ public final class Watcher {
   /** One service. */
   private final class Watch {
     private @Nullable Subject subject;
-    private boolean missed;
+    private Health.State verdict;
+    private Health.State last;
     private boolean looking;
     private boolean hurried;
-    private int against;
     private long lookedAt = scheduler.nanoTime() - PAUSE;
     private Scheduler.@Nullable Timer timer;
 
     Watch(String reference) {
-      missed = told.contains(reference);
+      verdict = Statement.verdict(told, reference);
+      last = verdict;
     }
 
     void follow(Subject now) {
@@ -362,25 +410,24 @@ public final class Watcher {
       visited.put(now.address(), time);
       lookedAt = time;
       looking = true;
-      eyes.look(now.sight(), this::looked);
+      prober.probe(now.sight(), this::looked);
       return true;
     }
 
-    private void looked(boolean reached) {
+    private void looked(Health.State result) {
       looking = false;
       Subject now = subject;
       if (now == null || stopped) {
         return;
       }
-      against = reached == missed ? against + 1 : 0;
-      boolean isProven = reached || hurried || against > 1;
-      if (against > 0 && !isProven) {
+      boolean isProven = result == Health.State.OK || hurried || result == last;
+      last = result;
+      if (result != verdict && !isProven) {
         after(RECHECK);
         return;
       }
-      if (against > 0) {
-        missed = !reached;
-        against = 0;
+      if (result != verdict) {
+        verdict = result;
         tellSoon();
       }
       hurried = false;

@@ -18,6 +18,7 @@ import community.cloudy.gossip.serf.transport.Endpoint;
 import community.cloudy.gossip.serf.wire.Bytes;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +36,9 @@ final class Street {
   /** Whether a node (the first name) reaches the services of another. */
   BiPredicate<String, String> reaches = (from, to) -> true;
 
+  /** The nodes that make no probe. */
+  final Set<String> declining = new HashSet<>();
+
   /** A request that was sent. */
   record Visit(long at, String from, Endpoint to, int port) {}
 
@@ -49,7 +53,7 @@ final class Street {
     House(String name, Endpoint endpoint) {
       this.name = name;
       this.endpoint = endpoint;
-      watcher = new Watcher(time, name, true, this::announcedBy, this::look, this::say);
+      watcher = Watcher.of(time, name, true, this::announcedBy, this::look, this::say);
       time.schedule(0, this::tick);
     }
 
@@ -64,14 +68,18 @@ final class Street {
       time.schedule(SECONDS.toNanos(5), this::tick);
     }
 
-    private void look(Watcher.Sight sight, java.util.function.Consumer<Boolean> done) {
+    private void look(Watcher.Sight sight, java.util.function.Consumer<Health.State> done) {
+      if (declining.contains(name)) {
+        time.schedule(0, () -> done.accept(Health.State.UNKNOWN));
+        return;
+      }
       visits.add(new Visit(time.nanoTime(), name, sight.member(), sight.port()));
       boolean reached =
           houses.stream()
               .filter(house -> house.endpoint.equals(sight.member()))
               .anyMatch(house -> reaches.test(name, house.name));
       long takes = reached ? MILLISECONDS.toNanos(20) : SECONDS.toNanos(5);
-      time.schedule(takes, () -> done.accept(reached));
+      time.schedule(takes, () -> done.accept(reached ? Health.State.OK : Health.State.FAILING));
     }
 
     private void say(Set<String> missed) {

@@ -255,4 +255,23 @@ final class WatcherTest {
     street.pass(200);
     assertThat(street.said.get(valley)).isEmpty();
   }
+
+  @Test
+  void aWitnessThatMakesNoProbeHasNoOpinion() {
+    Street street = street(20);
+    List<String> witnesses = seen(street).by();
+
+    street.declining.addAll(witnesses.subList(0, 2));
+    street.pass(200);
+    assertThat(seen(street)).isEqualTo(new Seen(witnesses.subList(2, 3), List.of()));
+
+    street.declining.addAll(witnesses);
+    street.pass(200);
+    assertThat(street.seen("n1/garden")).isEmpty();
+
+    street.declining.clear();
+    street.pass(200);
+    assertThat(seen(street).by()).isEqualTo(witnesses);
+    assertThat(street.said.values()).allMatch(Set::isEmpty);
+  }
 }
