@@ -2,7 +2,7 @@ package community.cloudy.agent.community;
 
 import community.cloudy.containers.tenants.HostingOffer;
 import community.cloudy.containers.tenants.Quota;
-import community.cloudy.gossip.discovery.Health;
+import community.cloudy.gossip.discovery.Availability;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
@@ -40,11 +40,14 @@ public record HostingOffers(Community community) {
   public List<OfferedHost> all() {
     Coordinates coordinates = community.coordinates();
     String here = community.localMember().name();
-    return community
-        .services()
-        .ofTypes(Set.of(TYPE))
-        .filter(it -> it.id().equals(ID) && !it.hidden() && it.trust() != Service.Trust.UNVERIFIED)
-        .filter(it -> it.offer().health().state() != Health.State.FAILING)
+    List<Service> hosts =
+        community
+            .services()
+            .ofTypes(Set.of(TYPE))
+            .filter(
+                it -> it.id().equals(ID) && !it.hidden() && it.trust() != Service.Trust.UNVERIFIED)
+            .toList();
+    return Availability.offered(hosts).stream()
         .flatMap(it -> read(it.node(), it.offer().attributes()).stream())
         .sorted(
             Comparator.comparing(

@@ -10,10 +10,14 @@ import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.gossip.discovery.health.Report;
 import community.cloudy.gossip.discovery.witness.History;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +34,17 @@ public interface Services {
   /** Returns those of some types, given in lower case. */
   default Stream<Service> ofTypes(Set<String> types) {
     return each().filter(it -> it.hasType(types));
+  }
+
+  /** Returns a filter for the services that are offered, for one pass on one thread. */
+  default Predicate<Service> offered() {
+    Map<String, Boolean> hasLive = new HashMap<>();
+    Function<String, Boolean> search =
+        type -> ofTypes(Set.of(type)).anyMatch(it -> it.availability().isLive());
+    return it ->
+        it.availability()
+            .isOffered(
+                () -> hasLive.computeIfAbsent(it.offer().type().toLowerCase(Locale.ROOT), search));
   }
 
   /** Returns those of one node. */

@@ -2,6 +2,7 @@ package community.cloudy.agent.modules;
 
 import community.cloudy.agent.community.Changes;
 import community.cloudy.agent.community.Community;
+import community.cloudy.gossip.discovery.Availability;
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.discovery.NodeRecord;
 import community.cloudy.gossip.discovery.Service;
@@ -72,7 +73,7 @@ final class HostCatalogue implements Catalogue {
 
   @Override
   public List<Service> nearest(String type) {
-    return view(new TypeView.Selection(Set.of(type), Optional.empty(), true));
+    return Availability.offered(view(new TypeView.Selection(Set.of(type), Optional.empty(), true)));
   }
 
   @Override

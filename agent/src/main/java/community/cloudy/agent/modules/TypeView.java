@@ -1,7 +1,7 @@
 package community.cloudy.agent.modules;
 
 import community.cloudy.agent.community.Services;
-import community.cloudy.gossip.discovery.Health;
+import community.cloudy.gossip.discovery.Availability;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.services.spi.ChangedNodes;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ final class TypeView {
     boolean includes(Service service) {
       return HostCatalogue.isListed(service)
           && attribute.map(it -> service.offer().attributes().containsKey(it)).orElse(true)
-          && !(nearest && service.offer().health().state() == Health.State.FAILING);
+          && !(nearest && service.availability() == Availability.UNAVAILABLE);
     }
   }
 
@@ -71,7 +71,12 @@ final class TypeView {
   }
 
   private void scan(Services services, Comparator<Service> nearestFirst) {
-    order = nearestFirst;
+    // Failed nodes must not take the room of live ones.
+    order =
+        selection.nearest()
+            ? Comparator.comparing((Service it) -> !it.availability().isLive())
+                .thenComparing(nearestFirst)
+            : nearestFirst;
     scanned = 0;
     isCut = false;
     List<Service> next = new ArrayList<>();

@@ -2,7 +2,6 @@ package community.cloudy.agent.pages;
 
 import community.cloudy.agent.community.Community;
 import community.cloudy.agent.community.Coordinates;
-import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import java.time.Duration;
@@ -29,6 +28,7 @@ record Offered(String name, String description, String node, String url, Duratio
     return community
         .services()
         .each()
+        .filter(community.services().offered())
         .flatMap(
             service ->
                 of(service, coordinates.roundTrip(here, service.node()).orElse(FAR)).stream())
@@ -40,7 +40,6 @@ record Offered(String name, String description, String node, String url, Duratio
     boolean shown =
         !service.hidden()
             && !service.elsewhere()
-            && service.offer().health().state() != Health.State.FAILING
             && service.offer().isForGuests()
             && service.offer().hasPages();
     return shown

@@ -132,7 +132,7 @@ final class LegacyMirror {
 
   /** What fails is not shown, as a legacy node's own checks would have it. */
   private void add(String id, Offer offer, String address, Map<LegacyService, String> ids) {
-    if (offer.health().state() == Health.State.FAILING || Bookkeeping.includes(offer)) {
+    if (!Availability.of(offer.health()).isLive() || Bookkeeping.includes(offer)) {
       return;
     }
     ServiceEndpoint first = offer.endpoints().get(0);

@@ -118,8 +118,12 @@ final class LinkPresence implements AutoCloseable {
                 });
   }
 
-  /** Shows {@code offers}, by id, instead of those shown before. On the event loop. */
-  void show(Map<String, Offer> offers) {
+  /**
+   * Shows the offered ones of {@code own}, by id, instead of those shown before. On the event loop.
+   */
+  void show(Map<String, Offer> own) {
+    Map<String, Offer> offers = new HashMap<>(own);
+    offers.values().removeIf(it -> !Availability.of(it.health()).isLive());
     for (String id : List.copyOf(shown.keySet())) {
       if (!offers.containsKey(id)) {
         shown.remove(id);

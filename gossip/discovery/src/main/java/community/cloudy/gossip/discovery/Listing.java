@@ -202,7 +202,20 @@ record Listing(
         standing.hidden,
         elsewhere,
         told.seen,
-        reasons.stream().map(SharedTexts::of).toList());
+        reasons.stream().map(SharedTexts::of).toList(),
+        availability(told, standing, neighbour));
+  }
+
+  private static Availability availability(
+      Told told, Standing standing, @Nullable Neighbour neighbour) {
+    // A node that has left, as each does before it stops, still runs its own.
+    if (told.offer.health().state() == State.FAILING
+        || (standing.hidden && told.trust != Trust.OWN)) {
+      return Availability.UNAVAILABLE;
+    }
+    return neighbour != null && neighbour.member().status() == MemberStatus.FAILED
+        ? Availability.NODE_FAILED
+        : Availability.of(standing.health);
   }
 
   private Standing standing(Told told, @Nullable Neighbour neighbour) {

@@ -23,6 +23,7 @@ import java.util.Set;
  * @param elsewhere whether an endpoint names a host that is not the node's own address
  * @param seen which of its witnesses reach it; empty if none looks, or none has yet
  * @param reasons why it is listed, hidden, unknown or not verified, one sentence each
+ * @param availability whether it is offered to clients
  */
 public record Service(
     String node,
@@ -35,10 +36,39 @@ public record Service(
     boolean hidden,
     boolean elsewhere,
     Optional<Seen> seen,
-    List<String> reasons) {
+    List<String> reasons,
+    Availability availability) {
   /** Copies the list. */
   public Service {
     reasons = List.copyOf(reasons);
+  }
+
+  /** Makes one whose node has not failed. */
+  public Service(
+      String node,
+      Optional<NodeKey> key,
+      String id,
+      Offer offer,
+      Duration age,
+      long sequence,
+      Trust trust,
+      boolean hidden,
+      boolean elsewhere,
+      Optional<Seen> seen,
+      List<String> reasons) {
+    this(
+        node,
+        key,
+        id,
+        offer,
+        age,
+        sequence,
+        trust,
+        hidden,
+        elsewhere,
+        seen,
+        reasons,
+        hidden && trust != Trust.OWN ? Availability.UNAVAILABLE : Availability.of(offer.health()));
   }
 
   /** Makes one at which no witness has looked. */

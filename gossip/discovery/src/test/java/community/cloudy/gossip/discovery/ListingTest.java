@@ -22,9 +22,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ListingTest {
   private static Service shown(Health health) throws GeneralSecurityException {
+    return shown(health, MemberStatus.ALIVE, Map.of(), 0);
+  }
+
+  private static Service shown(
+      Health health, MemberStatus status, Map<String, String> tags, int seconds)
+      throws GeneralSecurityException {
     NodeKey key = NodeKey.of(KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPublic());
     Offer offer =
         new Offer(
@@ -39,14 +47,14 @@ final class ListingTest {
         new Member(
             "attic",
             new Endpoint(Bytes.wrap(new byte[] {10, 0, 0, 1}), 7946),
-            new TreeMap<>(),
-            MemberStatus.ALIVE,
+            new TreeMap<>(tags),
+            status,
             new Member.Versions(1, 5, 2, 2, 5, 4));
     Known known = new Known(SignedAnnouncement.sign(said, message -> new byte[64]).encoded(), 0);
     return new Listing(
             "barn",
             Duration.ofHours(2),
-            0,
+            Duration.ofSeconds(seconds).toNanos(),
             List.of(known),
             Map.of("attic", new Neighbour(attic, 0, "", List.of())),
             List.of(),
@@ -71,5 +79,28 @@ final class ListingTest {
         .endsWith("Failing: attic does not say why.");
     assertThat(shown(new Health(State.UNKNOWN, "")).reasons())
         .endsWith("Unknown: attic does not say why.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "OK,      ALIVE,  0,    true,  true",
+    "UNKNOWN, ALIVE,  0,    true,  true",
+    "FAILING, ALIVE,  0,    false, false",
+    "OK,      FAILED, 0,    true,  false",
+    "UNKNOWN, FAILED, 0,    true,  false",
+    "FAILING, FAILED, 0,    false, false",
+    "OK,      FAILED, 7201, false, false",
+    "OK,      LEFT,   0,    false, false"
+  })
+  void whatIsOffered(
+      State health, MemberStatus node, int seconds, boolean alone, boolean besideLive)
+      throws Exception {
+    Service service = shown(new Health(health, ""), node, Map.of(), seconds);
+    Service unchecked = shown(Health.unchecked());
+    Service failing = shown(new Health(State.FAILING, ""));
+
+    assertThat(Availability.offered(List.of(service, failing)).contains(service)).isEqualTo(alone);
+    assertThat(Availability.offered(List.of(service, unchecked)).contains(service))
+        .isEqualTo(besideLive);
   }
 }

@@ -1,6 +1,6 @@
 package community.cloudy.services.spi;
 
-import community.cloudy.gossip.discovery.Health;
+import community.cloudy.gossip.discovery.Availability;
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.discovery.Service;
 import java.net.InetAddress;
@@ -25,13 +25,11 @@ public interface Catalogue {
   }
 
   /**
-   * Returns the services of a type that are not failing, of the nearest 16 nodes at least. Unlike
-   * {@link #ofTypes}, it holds no more memory in a large community.
+   * Returns the services of a type that are {@link Availability offered}, of the nearest 16 nodes
+   * at least. Unlike {@link #ofTypes}, it holds no more memory in a large community.
    */
   default List<Service> nearest(String type) {
-    return ofTypes(type).stream()
-        .filter(it -> it.offer().health().state() != Health.State.FAILING)
-        .toList();
+    return Availability.offered(ofTypes(type));
   }
 
   /** Returns those of a type that have an attribute, and holds no memory for the others. */

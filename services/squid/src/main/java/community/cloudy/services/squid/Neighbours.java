@@ -1,6 +1,6 @@
 package community.cloudy.services.squid;
 
-import community.cloudy.gossip.discovery.Health;
+import community.cloudy.gossip.discovery.Availability;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.Service.Trust;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
@@ -93,17 +93,25 @@ final class Neighbours {
 
   /** Whoever logs in here can do so at a federated one; who need not, may have no login. */
   private List<Parent> others(SquidSettings settings) {
+    // The own proxy is in the PAC file too, so it counts as a live instance.
     return sorted(
-        settings.parents().nodes(), service -> isFederated(service) == settings.needsLogin());
+        Availability.offered(catalogue.ofTypes(TYPE)),
+        settings.parents().nodes(),
+        service -> isFederated(service) == settings.needsLogin());
   }
 
   private List<Parent> parents(Parents wanted) {
-    return sorted(wanted.nodes(), service -> !isFederated(service) || wanted.passLogins());
+    return sorted(
+        catalogue.ofTypes(TYPE),
+        wanted.nodes(),
+        service -> !isFederated(service) || wanted.passLogins());
   }
 
-  private List<Parent> sorted(List<String> nodes, Predicate<Service> filter) {
-    return catalogue.ofTypes(TYPE).stream()
-        .filter(service -> fits(service, nodes) && filter.test(service))
+  private List<Parent> sorted(
+      List<Service> proxies, List<String> nodes, Predicate<Service> filter) {
+    return Availability.offered(
+            proxies.stream().filter(it -> fits(it, nodes) && filter.test(it)).toList())
+        .stream()
         .flatMap(service -> parent(service).stream())
         .sorted(this::compare)
         .toList();
@@ -138,9 +146,7 @@ final class Neighbours {
     return service.offer().type().equals(TYPE)
         && service.trust() != Trust.OWN
         && (nodes.isEmpty() ? known : named)
-        && !service.hidden()
-        && !service.elsewhere()
-        && service.offer().health().state() != Health.State.FAILING;
+        && !service.elsewhere();
   }
 
   private Optional<Parent> parent(Service service) {

@@ -1,6 +1,6 @@
 package community.cloudy.services.time;
 
-import community.cloudy.gossip.discovery.Health;
+import community.cloudy.gossip.discovery.Availability;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.settings.Hosts;
@@ -28,8 +28,7 @@ final class Sources {
    */
   static List<Source> choose(List<Service> services, List<Source> now) {
     List<Source> all =
-        services.stream()
-            .filter(Sources::fits)
+        Availability.offered(services.stream().filter(Sources::fits).toList()).stream()
             .flatMap(service -> source(service).stream())
             .toList();
     Set<String> nodes = new HashSet<>();
@@ -43,8 +42,7 @@ final class Sources {
   private static boolean fits(Service service) {
     return service.offer().type().equals(TYPE)
         && !service.elsewhere()
-        && (service.trust() == Service.Trust.VERIFIED || service.trust() == Service.Trust.PINNED)
-        && service.offer().health().state() != Health.State.FAILING;
+        && (service.trust() == Service.Trust.VERIFIED || service.trust() == Service.Trust.PINNED);
   }
 
   private static Optional<Source> source(Service service) {

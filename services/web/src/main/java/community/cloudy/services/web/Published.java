@@ -1,7 +1,7 @@
 package community.cloudy.services.web;
 
 import community.cloudy.base.Message;
-import community.cloudy.gossip.discovery.Health;
+import community.cloudy.gossip.discovery.Availability;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.services.spi.ModuleContext;
@@ -76,10 +76,8 @@ record Published(WebFolders folders) {
         context.catalogue().withAttribute(WebModule.TYPE, WebModule.SIGNS).stream()
             .filter(service -> service.offer().type().equals(WebModule.TYPE))
             .filter(service -> service.trust() != Service.Trust.OWN && !service.elsewhere())
-            .filter(service -> service.offer().health().state() != Health.State.FAILING)
-            .limit(MOST_ASKED)
             .toList();
-    for (Service door : doors) {
+    for (Service door : Availability.offered(doors).stream().limit(MOST_ASKED).toList()) {
       ServiceEndpoint at = door.offer().endpoints().get(0);
       String path = CaddyConf.PUBLISHED + "/" + OwnCertificate.id(key) + ".pem";
       PeerClient.Destination to =

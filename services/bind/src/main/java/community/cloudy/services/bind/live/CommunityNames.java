@@ -158,7 +158,7 @@ public final class CommunityNames {
                           service.id(),
                           type.intern(),
                           kinds(service),
-                          service.offer().health().state(),
+                          service.availability(),
                           hosts.addresses(label),
                           far.map(Duration::toNanos).orElse(Place.FAR))));
     }
@@ -209,13 +209,11 @@ public final class CommunityNames {
     }
     ServiceEndpoint endpoint = offer.endpoints().get(0);
     for (String kind : place.kinds()) {
-      if (index.isBrowsed(kind, place)) {
+      if (index.isOffered(kind, place)) {
         Name instance = Records.below(instance(place, offer), browsed(kind));
         records.add(pointer(browsed(kind), instance));
         records.add(new SRVRecord(instance, DClass.IN, ttl, 0, 0, endpoint.port(), target));
         records.add(Records.text(instance, ttl, texts(offer, endpoint)));
-      }
-      if (index.isOffered(kind, place)) {
         records.add(
             new SRVRecord(
                 browsed(kind), DClass.IN, ttl, place.priority(), 0, endpoint.port(), target));

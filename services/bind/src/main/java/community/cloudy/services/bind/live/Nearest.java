@@ -1,6 +1,6 @@
 package community.cloudy.services.bind.live;
 
-import community.cloudy.gossip.discovery.Health;
+import community.cloudy.gossip.discovery.Availability;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -17,12 +17,13 @@ final class Nearest {
   private final Map<String, String> chosen = new HashMap<>();
 
   /**
-   * Returns the one of {@code places}, all of one type; empty if all are failing. One that nobody
+   * Returns the one of {@code places}, all of one type; empty if none is offered. One that nobody
    * could check is taken only if there is none that works.
    */
   Optional<Place> of(String type, List<Place> places) {
-    List<Place> good = in(Health.State.OK, places);
-    List<Place> candidates = good.isEmpty() ? in(Health.State.UNKNOWN, places) : good;
+    List<Place> good =
+        places.stream().filter(it -> it.availability() == Availability.HEALTHY).toList();
+    List<Place> candidates = good.isEmpty() ? Place.offered(places).toList() : good;
     Optional<Place> nearest = candidates.stream().min(Comparator.comparingLong(Place::nanos));
     Optional<Place> before =
         candidates.stream().filter(p -> p.host().equals(chosen.get(type))).findFirst();
@@ -30,9 +31,5 @@ final class Nearest {
         before.filter(p -> nearest.orElseThrow().nanos() >= CLEARLY * p.nanos()).or(() -> nearest);
     choice.ifPresentOrElse(place -> chosen.put(type, place.host()), () -> chosen.remove(type));
     return choice;
-  }
-
-  private static List<Place> in(Health.State state, List<Place> places) {
-    return places.stream().filter(place -> place.state() == state).toList();
   }
 }

@@ -1,10 +1,12 @@
 package community.cloudy.services.bind.live;
 
-import community.cloudy.gossip.discovery.Health;
+import community.cloudy.gossip.discovery.Availability;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A service, and where it is.
@@ -21,7 +23,7 @@ record Place(
     String id,
     String type,
     List<String> kinds,
-    Health.State state,
+    Availability availability,
     List<InetAddress> addresses,
     long nanos) {
   /** Stands for an unknown round trip. */
@@ -31,12 +33,18 @@ record Place(
   static final Comparator<Place> NEAREST_FIRST =
       Comparator.comparingInt(Place::magnitude).thenComparing(Place::host).thenComparing(Place::id);
 
+  /** Returns those of {@code places} that are offered, if a client can choose among all of them. */
+  static Stream<Place> offered(Collection<Place> places) {
+    boolean anyLive = places.stream().anyMatch(it -> it.availability.isLive());
+    return places.stream().filter(it -> it.availability.isOffered(() -> anyLive));
+  }
+
   private int magnitude() {
     return Long.SIZE - Long.numberOfLeadingZeros(nanos / 1_000_000);
   }
 
   /** Returns how others are to prefer it (RFC 2782): by powers of two, that it may stay a while. */
   int priority() {
-    return state() == Health.State.OK ? magnitude() : 100 + magnitude();
+    return availability == Availability.HEALTHY ? magnitude() : 100 + magnitude();
   }
 }

@@ -1,6 +1,5 @@
 package community.cloudy.services.bind.live;
 
-import community.cloudy.gossip.discovery.Health;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -10,7 +9,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The services by type and by DNS-SD type, nearest first. Used by one thread. */
@@ -19,10 +17,10 @@ final class PlaceIndex {
   static final int MAX_LIST = 100;
 
   private final Map<String, List<Place>> byHost = new HashMap<>();
-  private final Map<String, NavigableSet<Place>> byKind = new TreeMap<>();
+  private final Map<String, NavigableSet<Place>> byKind = new HashMap<>();
   private final Map<String, NavigableSet<Place>> byType = new HashMap<>();
-  private final Map<String, NavigableSet<Place>> browsed = new HashMap<>();
-  private final Map<String, NavigableSet<Place>> offered = new HashMap<>();
+
+  private final Map<String, NavigableSet<Place>> offered = new TreeMap<>();
   private final Map<String, Place> nearestOfType = new HashMap<>();
   private final Nearest nearest = new Nearest();
   private final Set<String> changedKinds = new HashSet<>();
@@ -54,9 +52,12 @@ final class PlaceIndex {
     changedTypes.add(place.type());
     for (String kind : place.kinds()) {
       how.accept(byKind.computeIfAbsent(kind, any -> none()), place);
-      // Without the failing ones, this list reaches at least as far as the browsed one.
+
       NavigableSet<Place> listed = offered.getOrDefault(kind, none());
-      if (listed.size() < MAX_LIST || Place.NEAREST_FIRST.compare(place, listed.last()) <= 0) {
+      // A live one displaces all last resorts, however far it is.
+      if (listed.size() < MAX_LIST
+          || !listed.first().availability().isLive()
+          || Place.NEAREST_FIRST.compare(place, listed.last()) <= 0) {
         changedKinds.add(kind);
       }
     }
@@ -66,8 +67,7 @@ final class PlaceIndex {
   Set<String> choose() {
     Set<String> hosts = new HashSet<>();
     for (String kind : changedKinds) {
-      relist(browsed, kind, place -> true, hosts);
-      relist(offered, kind, place -> place.state() != Health.State.FAILING, hosts);
+      relist(kind, hosts);
       byKind.remove(kind, none());
     }
     for (String type : changedTypes) {
@@ -82,32 +82,23 @@ final class PlaceIndex {
     return hosts;
   }
 
-  private void relist(
-      Map<String, NavigableSet<Place>> lists,
-      String kind,
-      Predicate<Place> fits,
-      Set<String> hosts) {
-    NavigableSet<Place> before = lists.getOrDefault(kind, none());
+  private void relist(String kind, Set<String> hosts) {
+    NavigableSet<Place> before = offered.getOrDefault(kind, none());
     NavigableSet<Place> now = none();
-    byKind.getOrDefault(kind, none()).stream().filter(fits).limit(MAX_LIST).forEach(now::add);
+    Place.offered(byKind.getOrDefault(kind, none())).limit(MAX_LIST).forEach(now::add);
     Stream.concat(
             before.stream().filter(it -> !now.contains(it)),
             now.stream().filter(it -> !before.contains(it)))
         .forEach(it -> hosts.add(it.host()));
-    lists.put(kind, now);
-    lists.remove(kind, none());
+    offered.put(kind, now);
+    offered.remove(kind, none());
   }
 
   List<Place> of(String host) {
     return byHost.getOrDefault(host, List.of());
   }
 
-  /** Tells whether browsing a DNS-SD type shows the service. */
-  boolean isBrowsed(String kind, Place place) {
-    return browsed.getOrDefault(kind, none()).contains(place);
-  }
-
-  /** Tells whether the service is among the SRV records of a DNS-SD type. */
+  /** Tells whether the service is among the SRV records of a DNS-SD type, and is browsed. */
   boolean isOffered(String kind, Place place) {
     return offered.getOrDefault(kind, none()).contains(place);
   }
@@ -117,7 +108,7 @@ final class PlaceIndex {
   }
 
   Set<String> kinds() {
-    return byKind.keySet();
+    return offered.keySet();
   }
 
   Map<String, Place> nearestOfType() {

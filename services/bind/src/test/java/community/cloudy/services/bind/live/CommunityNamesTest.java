@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import community.cloudy.gossip.discovery.Announcement.Offer;
+import community.cloudy.gossip.discovery.Availability;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Health.State;
 import community.cloudy.gossip.discovery.Service;
@@ -100,7 +101,45 @@ final class CommunityNamesTest {
     assertThat(answers(List.of(unseen, far), "web-app.nearest")).containsExactly("10.0.0.3");
     assertThat(answers(List.of(unseen), "web-app.nearest")).containsExactly("10.0.0.2");
     assertThat(answers(List.of(broken), "web-app.nearest")).isEmpty();
-    assertThat(answers(List.of(broken), "_web-app._tcp")).hasSize(1);
+    assertThat(answers(List.of(broken), "_web-app._tcp")).isEmpty();
+  }
+
+  private static Service ofFailedNode(String node, String address) {
+    Service it = service(node, address, State.UNKNOWN);
+    return new Service(
+        node,
+        it.key(),
+        it.id(),
+        it.offer(),
+        it.age(),
+        1,
+        it.trust(),
+        false,
+        false,
+        it.seen(),
+        List.of(),
+        Availability.NODE_FAILED);
+  }
+
+  @Test
+  void failedNodesAreOfferedOnlyWhileNoLiveOneIs() {
+    List<Service> services = new ArrayList<>();
+    for (int i = 0; i < 120; i++) {
+      services.add(ofFailedNode("dead" + i, "10.0.1." + i));
+      distances.put("dead" + i, Duration.ofMillis(1));
+    }
+    assertThat(answers(services, "_web-app._tcp")).as("SRV and PTR").hasSize(200);
+    assertThat(answers(services, "web-app.nearest")).hasSize(1);
+
+    services.add(service("far", "10.0.0.3", State.UNKNOWN));
+
+    assertThat(answers(services, "_web-app._tcp")).hasSize(2).allMatch(it -> it.contains("far"));
+    assertThat(answers(services, "web-app.nearest")).containsExactly("10.0.0.3");
+    assertThat(answers(services, "shop.dead7")).containsExactly("10.0.1.7");
+
+    services.remove(120);
+
+    assertThat(answers(services, "_web-app._tcp")).hasSize(200);
   }
 
   @Test

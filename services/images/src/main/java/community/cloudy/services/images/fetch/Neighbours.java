@@ -3,7 +3,7 @@ package community.cloudy.services.images.fetch;
 import static java.util.stream.Collectors.toCollection;
 
 import community.cloudy.base.Workers;
-import community.cloudy.gossip.discovery.Health;
+import community.cloudy.gossip.discovery.Availability;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.services.images.fetch.Neighbour.Has;
 import community.cloudy.services.images.store.Digest;
@@ -76,28 +76,26 @@ public final class Neighbours implements AutoCloseable {
 
   /** Returns them, the nearest first. */
   public List<Neighbour> all() {
-    return catalogue.ofTypes(TYPE).stream()
-        .flatMap(service -> neighbour(service).stream())
-        .toList();
+    return offered().stream().flatMap(service -> neighbour(service).stream()).toList();
   }
 
   /** Returns how many there are. */
   public long count() {
-    return catalogue.ofTypes(TYPE).stream().filter(this::fits).count();
+    return offered().size();
+  }
+
+  private List<Service> offered() {
+    return Availability.offered(catalogue.ofTypes(TYPE).stream().filter(this::fits).toList());
   }
 
   private boolean fits(Service service) {
     return service.offer().type().equals(TYPE)
         && service.trust() != Service.Trust.OWN
         && !service.elsewhere()
-        && service.offer().health().state() != Health.State.FAILING
         && !left.containsKey(service.node());
   }
 
   private Optional<Neighbour> neighbour(Service service) {
-    if (!fits(service)) {
-      return Optional.empty();
-    }
     var endpoint = service.offer().endpoints().get(0);
     try {
       return Optional.of(
