@@ -90,7 +90,7 @@ final class BindIT {
     assertThat(bed.dig("roof.cloudy.internal", "A")).containsExactly("10.9.8.7");
     assertThat(bed.dig("attic.cloudy.internal", "A")).containsExactly("127.0.0.1");
     assertThat(bed.dig("_syncthing._tcp.cloudy.internal", "SRV"))
-        .containsExactly("16 0 8384 files.roof.cloudy.internal.");
+        .containsExactly("16 1 8384 files.roof.cloudy.internal.");
     String instance = "The\\ files\\ \\(files\\)\\ on\\ roof._syncthing._tcp.cloudy.internal";
     assertThat(bed.dig("_syncthing._tcp.cloudy.internal", "PTR")).hasSize(1);
     assertThat(bed.dig(instance, "TXT")).containsExactly("\"node_id=A\\\"B\\\\C;\"");
@@ -114,7 +114,7 @@ final class BindIT {
         .untilAsserted(
             () ->
                 assertThat(bed.dig("_apt_proxy._tcp.cloudy.internal", "SRV"))
-                    .containsExactly("16 0 8384 packages.roof.cloudy.internal."));
+                    .containsExactly("16 1 8384 packages.roof.cloudy.internal."));
     assertThat(bed.dig("packages.roof.cloudy.internal", "A")).containsExactly("10.9.8.7");
   }
 

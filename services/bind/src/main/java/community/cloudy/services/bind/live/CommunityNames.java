@@ -44,6 +44,9 @@ public final class CommunityNames {
 
   private static final int MOST_DECODED = 64;
 
+  /** HAProxy sends nothing to a server whose SRV record has the weight 0. */
+  private static final int WEIGHT = 1;
+
   private final Name zone;
   private final long ttl;
   private final PlaceIndex index = new PlaceIndex();
@@ -216,7 +219,7 @@ public final class CommunityNames {
         records.add(Records.text(instance, ttl, texts(offer, endpoint)));
         records.add(
             new SRVRecord(
-                browsed(kind), DClass.IN, ttl, place.priority(), 0, endpoint.port(), target));
+                browsed(kind), DClass.IN, ttl, place.priority(), WEIGHT, endpoint.port(), target));
       }
     }
   }

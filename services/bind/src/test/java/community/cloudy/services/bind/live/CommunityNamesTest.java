@@ -76,8 +76,8 @@ final class CommunityNamesTest {
     assertThat(answers(services, "old-mill")).containsExactly("10.0.0.2");
     assertThat(answers(services, "shop.old-mill")).containsExactly("10.0.0.2");
     assertThat(answers(services, "web-app.old-mill")).containsExactly("10.0.0.2");
-    assertThat(answers(services, "_web-app._tcp")).contains("16 0 80 shop.old-mill.z.");
-    assertThat(answers(services, "_web_app._tcp")).contains("16 0 80 shop.old-mill.z.");
+    assertThat(answers(services, "_web-app._tcp")).contains("16 1 80 shop.old-mill.z.");
+    assertThat(answers(services, "_web_app._tcp")).contains("16 1 80 shop.old-mill.z.");
   }
 
   @Test
