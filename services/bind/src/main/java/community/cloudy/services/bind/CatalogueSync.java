@@ -1,5 +1,6 @@
 package community.cloudy.services.bind;
 
+import community.cloudy.base.TaskQueue;
 import community.cloudy.services.bind.live.CommunityZone;
 import community.cloudy.services.bind.live.LiveZone;
 import community.cloudy.services.bind.named.Dns;
@@ -24,9 +25,10 @@ final class CatalogueSync implements AutoCloseable {
   // Ticks without the zone after which something is done about it, and after which once more.
   private static final int PATIENCE = 5;
   private static final int AGAIN = 60;
-  // A zone with so many records changes all the time, so one update gathers so many ticks.
+  // A zone with so many records changes all the time, so its updates are ten times as far apart.
   private static final int LARGE = 5000;
-  private static final int GATHER = 10;
+  // Each update is a write to the disk. So many go out at once; then changes are gathered.
+  private static final int BURST = 20;
 
   private final ModuleContext context;
   private final BindSettings settings;
@@ -34,10 +36,15 @@ final class CatalogueSync implements AutoCloseable {
   private final Optional<PublicZone> publicZone;
   private final ModuleContext.Cancellable listening;
   private final AtomicBoolean dirty = new AtomicBoolean(true);
-  private final Runnable anew;
+  private final AtomicBoolean pushing = new AtomicBoolean();
+ private final TaskQueue pushes;
+ private final Runnable anew;
   private int ticks;
   private long tickedAt = System.nanoTime();
   private int failures;
+ private boolean isInSync;
+ private double credit = BURST;
+ private long creditedAt = System.nanoTime();
   private volatile Seen seen = new Seen(0, 0, Optional.empty(), false);
 
   /**
@@ -59,7 +66,8 @@ final class CatalogueSync implements AutoCloseable {
     this.anew = anew;
     this.context = context;
     this.settings = settings;
-    Name name = settings.catalogue().zone().name();
+    pushes = context.queue("dns-updates");
+ Name name = settings.catalogue().zone().name();
     zone =
         new CommunityZone(
             name,
@@ -88,12 +96,30 @@ final class CatalogueSync implements AutoCloseable {
                 node -> {
                   zone.changed(node);
                   dirty.set(true);
+ if (pushing.compareAndSet(false, true)) {
+   pushes.execute(this::push);
+ }
                 });
   }
 
+  /** Sends a change at once. After a failure, {@link #tick} retries while named answers. */
+  private synchronized void push() {
+    pushing.set(false);
+    if (isInSync) {
+      syncIfDue();
+    }
+  }
+
+  private boolean hasCredit() {
+    long now = System.nanoTime();
+    double seconds = (now - creditedAt) / 1e9;
+    creditedAt = now;
+    credit = Math.min(BURST, credit + (zone.size() > LARGE ? seconds / 10 : seconds));
+    return credit >= 1;
+  }
+
   /**
-   * Brings the zone up to date if anything may have changed; called every second, and seldom on an
-   * idle node.
+   * Sends what was gathered or has failed; called every second, and seldom on an idle node.
    *
    * @return whether nothing is left to do
    */
@@ -107,11 +133,11 @@ final class CatalogueSync implements AutoCloseable {
 
   private void syncIfDue() {
     // Who is nearest changes without a word from the catalogue.
-    boolean isGathering = zone.size() > LARGE && ticks % GATHER != 0;
-    if (!zone.isDue(ticks) && (isGathering || !dirty.get())) {
+    if (!zone.isDue(ticks) && !(dirty.get() && hasCredit())) {
       return;
     }
     dirty.set(false);
+    isInSync = false;
     try {
       int changed =
           zone.sync(context.node(), context.address(), settings.address(context.address()), ticks);
@@ -119,6 +145,8 @@ final class CatalogueSync implements AutoCloseable {
         publicZone.get().sync(ticks);
       }
       failures = 0;
+ isInSync = true;
+ credit = Math.max(0, credit - Math.min(1, changed));
       see(new Seen(zone.size(), seen.changes() + changed, Optional.empty(), false));
     } catch (IOException e) {
       dirty.set(true);
@@ -165,5 +193,6 @@ final class CatalogueSync implements AutoCloseable {
   @Override
   public void close() {
     listening.close();
+ pushes.close();
   }
 }

@@ -104,6 +104,19 @@ final class BindIT {
                 assertThat(bed.dig("files.roof.cloudy.internal", "A")).containsExactly("NXDOMAIN"));
   }
 
+  @Test
+  void aChangeReachesNamedWithoutAPoll() {
+    ready(bed.start(bed.settings("")));
+    await().untilAsserted(() -> assertThat(bed.dig("attic.cloudy.internal", "A")).containsExactly("127.0.0.1"));
+    bed.context.pausePeriodicTasks();
+
+    for (String address : List.of("10.9.8.7", "10.9.8.6")) {
+      bed.catalogue.set(List.of(Bed.service("roof", "page", "website", address, State.OK)));
+
+      await().untilAsserted(() -> assertThat(bed.dig("page.roof.cloudy.internal", "A")).containsExactly(address));
+    }
+  }
+
   /** The question is that of Debian's auto-apt-proxy. */
   @Test
   void answersWhereDebianPackagesAreNearby() {

@@ -35,6 +35,7 @@ import org.slf4j.LoggerFactory;
 /** A context with real workloads, looked at often; what the community is, the test says. */
 public final class TestContext implements ModuleContext, AutoCloseable {
   private final AtomicLong skipped = new AtomicLong();
+ private volatile boolean isPaused;
   private static final Times OFTEN =
       new Times(
           Duration.ofMillis(200),
@@ -287,7 +288,7 @@ public final class TestContext implements ModuleContext, AutoCloseable {
     Runnable logged =
         () -> {
           try {
-            task.run();
+            if (!isPaused) { task.run(); }
           } catch (RuntimeException e) {
             LoggerFactory.getLogger(TestContext.class).warn("A repeated task failed", e);
           }
@@ -321,7 +322,10 @@ public final class TestContext implements ModuleContext, AutoCloseable {
         kind, period, confirmations, clock(), () -> System.nanoTime() + skipped.get());
   }
 
-  /** Makes all probe results so much older. */
+  /** Runs no periodic task from now on. */
+ public void pausePeriodicTasks() { isPaused = true; }
+
+ /** Makes all probe results so much older. */
   public void ageResults(Duration time) {
     skipped.addAndGet(time.toNanos());
   }
