@@ -16,4 +16,11 @@ final class Checks {
             : first.host();
     return new Target(host, first.port());
   }
+
+  /** Tells whether the service is on this machine, without looking up a name. */
+  static boolean isLocal(ServiceSpec spec, Serf serf) {
+    String host = spec.offer().endpoints().get(0).host();
+    return host.matches("|localhost|::1|127\\.[0-9.]+")
+        || Listing.isSame(host, Listing.host(serf.localMember().endpoint().address()));
+  }
 }

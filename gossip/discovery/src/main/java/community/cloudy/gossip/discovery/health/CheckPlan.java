@@ -19,7 +19,9 @@ public record CheckPlan(Check check, Duration interval, Duration timeout, int do
   private static final Duration MIN_TIMEOUT = Duration.ofMillis(100);
   private static final Duration MAX_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration RECHECK = Duration.ofSeconds(2);
-  private static final int MAX_RESULTS = 10;
+  private static final Duration AT_ONCE = Duration.ofMillis(50);
+ private static final int USUAL_DOWN = 3;
+ private static final int MAX_RESULTS = 10;
 
   /** Checks the ranges. */
   public CheckPlan {
@@ -38,11 +40,19 @@ public record CheckPlan(Check check, Duration interval, Duration timeout, int do
 
   /** Returns the plan for {@code check} every 10 s within 5 s, down after 3 and up after 2. */
   public static CheckPlan of(Check check) {
-    return new CheckPlan(check, Duration.ofSeconds(10), Duration.ofSeconds(5), 3, 2);
+    return new CheckPlan(check, Duration.ofSeconds(10), Duration.ofSeconds(5), USUAL_DOWN, 2);
   }
 
   /** Returns how soon to check again when a result contradicts what is believed. */
   Duration recheck() {
     return interval.compareTo(RECHECK) < 0 ? interval : RECHECK;
+  }
+
+  /**
+   * Returns the same after this machine has refused the connection, which no lost packet explains.
+   * Whoever asks for more failures than usual wants to wait out a restart.
+   */
+  Duration recheckRefusal() {
+    return down > USUAL_DOWN ? recheck() : AT_ONCE;
   }
 }

@@ -109,8 +109,13 @@ public final class HealthMonitor implements AutoCloseable {
    * @param target where it is, asked before each probe
    */
   public void start(String serviceId, Supplier<Target> target, CheckPlan plan) {
+    start(serviceId, target, plan, false);
+  }
+
+  /** Does the same; if the service {@code isLocal} to this machine, a refusal is confirmed at once. */
+  public void start(String serviceId, Supplier<Target> target, CheckPlan plan, boolean isLocal) {
     stop(serviceId);
-    Watch watch = new Watch(serviceId, target, plan);
+    Watch watch = new Watch(serviceId, target, plan, isLocal);
     watches.put(serviceId, watch);
     if (watch.isPushed()) {
       watch.awaitPush();
@@ -156,13 +161,15 @@ public final class HealthMonitor implements AutoCloseable {
     private final String id;
     private final Supplier<Target> target;
     private final CheckPlan plan;
-    private final Thresholds thresholds;
+    private final boolean isLocal;
+ private final Thresholds thresholds;
     private Health health = Health.unchecked();
     private @Nullable Health last;
     private long lastAt;
     private Scheduler.@Nullable Timer timer;
 
-    Watch(String id, Supplier<Target> target, CheckPlan plan) {
+    Watch(String id, Supplier<Target> target, CheckPlan plan, boolean isLocal) {
+ this.isLocal = isLocal;
       this.id = id;
       this.target = target;
       this.plan = plan;
@@ -230,10 +237,14 @@ public final class HealthMonitor implements AutoCloseable {
     private void probed(Health result, long delayNanos) {
       if (watches.get(id) == this) {
         boolean news = take(result);
-        Duration wait = thresholds.contradicted() ? plan.recheck() : plan.interval();
+        Duration wait = thresholds.contradicted() ? recheck(result) : plan.interval();
         after(wait.toNanos() + delayNanos, this::probe);
         tell(news);
       }
+    }
+
+    private Duration recheck(Health result) {
+      return isLocal && result.message().has("connection-refused") ? plan.recheckRefusal() : plan.recheck();
     }
 
     void pushed(Health result) {

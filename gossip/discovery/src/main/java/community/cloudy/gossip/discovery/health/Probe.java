@@ -34,7 +34,9 @@ import javax.net.ssl.SSLException;
  * take longer. Safe for many threads.
  */
 public final class Probe implements HealthMonitor.Prober {
-  private static final int MAX_DATAGRAM = 512;
+  
+
+ private static final int MAX_DATAGRAM = 512;
   private static final int MAX_HOPS = 3;
   private static final Set<Integer> ASKS_FOR_LOGIN = Set.of(401, 403, 407);
 
@@ -64,7 +66,9 @@ public final class Probe implements HealthMonitor.Prober {
     } catch (SocketTimeoutException e) {
       return failing(Message.of("no-answer-in", Deadline.text(timeout)));
     } catch (ConnectException e) {
-      return failing(Message.uncoded(String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT)));
+      // Java has no type for a refusal.
+      String why = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT);
+      return failing(why.equals("connection refused") ? Message.of("connection-refused") : Message.uncoded(why));
     } catch (PortUnreachableException e) {
       return failing(Message.of("connection-refused"));
     } catch (NoRouteToHostException e) {

@@ -1,5 +1,8 @@
 package community.cloudy.gossip.discovery.health;
 
+import community.cloudy.base.Message;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static community.cloudy.gossip.discovery.Health.State.FAILING;
 import static community.cloudy.gossip.discovery.Health.State.OK;
 import static community.cloudy.gossip.discovery.Health.State.UNKNOWN;
@@ -92,6 +95,30 @@ class HealthMonitorTest {
     servers.put(target(80), GOOD);
     time.pass(seconds(13));
     assertThat(changes).endsWith("web OK good").hasSize(3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "connection-refused, true,  3, false",
+    "connection-refused, true,  2, false",
+    "connection-refused, true,  5, true",
+    "connection-refused, false, 3, true",
+    "no-route-to-host,   true,  3, true"
+  })
+  void onlyALocalRefusalIsConfirmedAtOnce(String failure, boolean isLocal, int down, boolean waits) {
+    servers.put(target(80), GOOD);
+    monitor.start("web", () -> target(80), new CheckPlan(PLAN.check(), PLAN.interval(), PLAN.timeout(), down, 2), isLocal);
+    time.pass(seconds(3));
+    servers.put(target(80), new Health(FAILING, Message.of(failure)));
+
+    while (changes.size() < 2) {
+      time.pass(seconds(0.01));
+    }
+
+    List<Long> times = probes.get(target(80));
+    assertThat(times).hasSize(1 + down);
+    assertThat(times.get(1) - times.get(0)).as("the interval").isGreaterThan(seconds(10));
+    assertThat(times.get(2) - times.get(1) > seconds(2)).isEqualTo(waits);
   }
 
   @Test

@@ -239,7 +239,8 @@ final class ProbeIT {
   @Test
   void saysThatNobodyListens() throws Exception {
     Target nobody = Servers.local(Ports.free());
-    assertFailing(probed(WEB, nobody), "connection refused");
+    assertThat(probed(WEB, nobody).message().code()).isEqualTo("connection-refused");
+ assertFailing(probed(WEB, nobody), "connection refused");
     assertFailing(probed(new Check.Tcp(), nobody), "connection refused");
     assertFailing(probed(new Check.Udp(), nobody), "connection refused");
     assertFailing(probed(new Check.Dns("a.example"), nobody), "connection refused");
