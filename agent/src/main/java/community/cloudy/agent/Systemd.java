@@ -1,5 +1,7 @@
 package community.cloudy.agent;
 
+import java.nio.file.Path;
+import java.nio.file.Files;
 import community.cloudy.base.TaskQueue;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -45,6 +47,15 @@ final class Systemd implements AutoCloseable {
     return environment.containsKey("NOTIFY_SOCKET")
         ? new Systemd(words, Long.parseLong(environment.getOrDefault("WATCHDOG_USEC", "0")))
         : new Systemd(said -> {}, 0);
+  }
+
+  /** Tells whether the whole machine stops, as the unit notes before it stops the agent. */
+  static boolean isShuttingDown() {
+    try {
+      return Files.readString(Path.of("/run/cloudy-system-state")).strip().equals("stopping");
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   private static void spawn(List<String> words) throws IOException, InterruptedException {

@@ -93,6 +93,11 @@ public interface Community extends AutoCloseable {
   /** Leaves gracefully, to come back by itself at the next start. */
   CompletableFuture<Void> leaveForNow();
 
+  /** Leaves in the same way, but has others go on offering this node's services for a while. */
+  default CompletableFuture<Void> leaveToRestart() {
+    return leaveForNow();
+  }
+
   /** Declares a failed member as left; {@code prune} also forgets it at once. */
   CompletableFuture<Void> forceLeave(String node, boolean prune);
 

@@ -312,6 +312,11 @@ public final class SerfCommunity implements Community {
   }
 
   @Override
+  public CompletableFuture<Void> leaveToRestart() {
+    return discovery.announceRestart().thenCompose(told -> serf.leaveForNow());
+  }
+
+  @Override
   public CompletableFuture<Void> forceLeave(String node, boolean prune) {
     return serf.forceLeave(node, prune);
   }

@@ -1,5 +1,6 @@
 package community.cloudy.gossip.discovery;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import community.cloudy.base.Message;
@@ -38,6 +39,7 @@ import org.slf4j.LoggerFactory;
 public final class Discovery implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Discovery.class);
   private static final long TICK = SECONDS.toNanos(5);
+ private static final long RESTART_LEAD_MILLIS = 500;
 
   private final DiscoveryConfig config;
   private final Serf serf;
@@ -114,7 +116,7 @@ public final class Discovery implements AutoCloseable {
 
   /** Returns the names of the tags that discovery sets by itself. */
   public static Set<String> tagNames() {
-    return Set.of(Dads.TAG, Dads.SYNC_TAG, LegacyTag.KEY);
+    return Set.of(Dads.TAG, Dads.SYNC_TAG, LegacyTag.KEY, Neighbours.RESTART_TAG);
   }
 
   /**
@@ -177,6 +179,17 @@ public final class Discovery implements AutoCloseable {
   /** Changes the owner's tags, which come before what legacy nodes are told. */
   public CompletableFuture<Void> updateTags(Map<String, String> set, Set<String> remove) {
     return mirror.updateTags(set, remove);
+  }
+
+  /**
+   * Tells the community that this node will leave only to restart, so that its services stay offered
+   * for a while. Completes when the leave may follow, also if the tags have no room for it.
+   */
+  public CompletableFuture<Void> announceRestart() {
+    return mirror.updateTags(Map.of(Neighbours.RESTART_TAG, "1"), Set.of())
+        .handle((done, failure) -> true)
+        .completeOnTimeout(true, RESTART_LEAD_MILLIS, MILLISECONDS)
+        .thenAccept(any -> {});
   }
 
   private void tell(Map<String, String> tags) {

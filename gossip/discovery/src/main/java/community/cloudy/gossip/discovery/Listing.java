@@ -1,5 +1,6 @@
 package community.cloudy.gossip.discovery;
 
+import community.cloudy.gossip.discovery.catalogue.Bookkeeping;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import community.cloudy.base.Message;
@@ -235,6 +236,13 @@ record Listing(
                       new Health(State.FAILING, Message.of("works-at-its-node-but", seen.text())))
               .orElse(told.offer.health());
       return new Standing(health, false, Message.of("listed-node-alive", told.node).toString());
+    }
+    // Bookkeeping is the agent's own work, so it ends with the agent.
+    if (neighbour.isRestarting(now) && !Bookkeeping.includes(told.offer)) {
+      Health last = told.offer.health();
+      return new Standing(
+          last.state() == State.FAILING ? last : new Health(State.UNKNOWN, Message.of("node-agent-restarts")),
+          false, Message.of("listed-node-restarts", told.node).toString());
     }
     Duration gone = Duration.ofNanos(Math.max(0, now - neighbour.since()));
     boolean hidden = status != MemberStatus.FAILED || gone.compareTo(hideAfter) > 0;

@@ -1,5 +1,7 @@
 package community.cloudy.gossip.discovery;
 
+import community.cloudy.gossip.serf.MemberStatus;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import community.cloudy.gossip.discovery.catalogue.Dads;
 import community.cloudy.gossip.discovery.legacy.LegacyService;
 import community.cloudy.gossip.discovery.legacy.LegacyTag;
@@ -23,6 +25,12 @@ import org.slf4j.LoggerFactory;
 final class Neighbours {
   private static final Logger log = LoggerFactory.getLogger(Neighbours.class);
 
+  /** The tag of a member whose agent stops while its programs run on. */
+  static final String RESTART_TAG = "cloudy-restart";
+
+  /** How long its services stay listed; enough for the agent's start on a slow box. */
+  private static final long RESTART = SECONDS.toNanos(90);
+
   private final Scheduler scheduler;
   private final Executor worker;
   private final Map<String, Neighbour> byName = new ConcurrentHashMap<>();
@@ -38,7 +46,12 @@ final class Neighbours {
    * @param legacyTag what it says to legacy nodes; empty if it says nothing or speaks to us
    * @param legacy what that means
    */
-  record Neighbour(Member member, long since, String legacyTag, List<LegacyService> legacy) {}
+  record Neighbour(Member member, long since, String legacyTag, List<LegacyService> legacy) {
+    boolean isRestarting(long now) {
+      return (member.status() == MemberStatus.LEAVING || member.status() == MemberStatus.LEFT)
+          && member.tags().containsKey(RESTART_TAG) && now - since < RESTART;
+    }
+  }
 
   Neighbours(Scheduler scheduler, Executor worker, Consumer<String> changed) {
     this.changed = changed;
@@ -58,7 +71,11 @@ final class Neighbours {
       isNew = !known.legacyTag.equals(tag);
       legacy = isNew ? legacy : known.legacy;
     }
-    byName.put(member.name(), new Neighbour(member, since, tag, legacy));
+    Neighbour now = new Neighbour(member, since, tag, legacy);
+ byName.put(member.name(), now);
+ if (now.isRestarting(scheduler.nanoTime())) {
+   scheduler.schedule(RESTART, () -> changed.accept(member.name()));
+ }
     if (isNew && !tag.isEmpty()) {
       worker.execute(() -> decode(member.name(), tag));
     }

@@ -103,4 +103,20 @@ final class ListingTest {
     assertThat(Availability.offered(List.of(service, unchecked)).contains(service))
         .isEqualTo(besideLive);
   }
+
+
+  @ParameterizedTest
+  @CsvSource({
+    "OK,      LEAVING, 0,  UNCHECKED,   false",
+    "OK,      LEFT,    89, UNCHECKED,   false",
+    "FAILING, LEFT,    0,  UNAVAILABLE, false",
+    "OK,      LEFT,    90, UNAVAILABLE, true",
+    "OK,      FAILED,  0,  NODE_FAILED, false"
+  })
+  void aRestartWithdrawsNothingForAWhile(State health, MemberStatus node, int seconds, Availability expected, boolean hidden) throws Exception {
+    Service service = shown(new Health(health, ""), node, Map.of(Neighbours.RESTART_TAG, "1"), seconds);
+
+    assertThat(service.availability()).isEqualTo(expected);
+    assertThat(service.hidden()).isEqualTo(hidden);
+  }
 }
