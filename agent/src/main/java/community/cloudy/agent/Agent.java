@@ -451,7 +451,8 @@ final class Agent implements AutoCloseable {
 
   private void leave() {
     try {
-      (Systemd.isShuttingDown() ? community().leaveForNow() : community().leaveToRestart()).get(LEAVE_SECONDS, TimeUnit.SECONDS);
+      (Systemd.isShuttingDown() ? community().leaveForNow() : community().leaveToRestart())
+          .get(LEAVE_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {
       log.warn(
           "Stopping without having told the community reason={}", String.valueOf(e.getCause()));

@@ -1,9 +1,9 @@
 package community.cloudy.agent;
 
-import java.nio.file.Path;
-import java.nio.file.Files;
 import community.cloudy.base.TaskQueue;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

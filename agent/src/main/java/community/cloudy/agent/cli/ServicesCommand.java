@@ -27,6 +27,17 @@ final class ServicesCommand implements Runnable {
   private List<String> texts = new ArrayList<>();
 
   @Option(
+      names = "--attribute",
+      paramLabel = "KEY[=VALUE]",
+      description = "Filters by attribute. If repeated, all must match.")
+  private List<String> attributes = new ArrayList<>();
+
+  @Option(
+      names = "--offered",
+      description = "Lists only the instances that clients are offered, as by DNS.")
+  private boolean offered;
+
+  @Option(
       names = "--health",
       paramLabel = "STATE",
       description = "Filters by health: ok, failing or unknown. May be repeated.")
@@ -58,8 +69,12 @@ final class ServicesCommand implements Runnable {
             .with("type", types)
             .with("node", nodes)
             .with("text", texts)
+            .with("attribute", attributes)
             .with("health", states)
             .with("near", near.stream().toList());
+    if (offered) {
+      path.with("offered", List.of("true"));
+    }
     if (hidden) {
       path.with("hidden", List.of("true"));
     }

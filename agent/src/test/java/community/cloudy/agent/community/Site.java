@@ -302,7 +302,7 @@ final class Site implements AutoCloseable {
     Map<String, String> tags = new TreeMap<>(JSON.convertValue(member.get("tags"), TAGS));
     tags.remove("cloudy");
     tags.remove("cloudy-sync");
- tags.remove("cloudy-restart");
+    tags.remove("cloudy-restart");
     tags.remove(Release.TAG);
     return member.get("status").asText() + " " + tags;
   }

@@ -14,21 +14,19 @@ import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.Announcement.Offer;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Service;
-import community.cloudy.gossip.discovery.catalogue.Bookkeeping;
 import community.cloudy.gossip.discovery.witness.History;
 import community.cloudy.services.spi.Page;
 import community.cloudy.services.spi.json.Doc;
+import community.cloudy.services.spi.json.Flat;
 import community.cloudy.services.spi.json.Sentence;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,14 +34,11 @@ import java.util.stream.Stream;
 /** Answers what the community offers, nearest first. */
 final class ServicesEndpoint {
   static final Set<String> PARAMETERS =
-      Set.of(
-          "type", "node", "text", "health", "trust", "hidden", "near", "sort", "limit", "cursor",
-          "wait");
-
+      Stream.concat(
+              ServiceFilter.PARAMETERS.stream(),
+              Stream.of("near", "sort", "limit", "cursor", "wait"))
+          .collect(Collectors.toUnmodifiableSet());
   static final int MAX_LIMIT = 100_000;
-
-  /** With fewer services of a type than this, distant ones are worth asking for. */
-  private static final int FEW = 16;
 
   private static final Comparator<Seen> BY_NAME =
       Comparator.comparing(Seen::name).thenComparing(Seen::node).thenComparing(Seen::id);
@@ -60,13 +55,7 @@ final class ServicesEndpoint {
   private final Supplier<Map<String, String>> sites;
 
   record Asked(
-      @Doc("Only services of this type; several mean any of them.") List<String> type,
-      @Doc("Only this node's; several mean any of theirs.") List<String> node,
-      @Doc("Only those that mention this, in any case; several mean all of them.")
-          List<String> text,
-      @Doc("Only those in this state; several mean any of them.") List<Health.State> health,
-      @Doc("Only those trusted this much; several mean any of them.") List<Service.Trust> trust,
-      @Doc("Whether hidden ones and the agents' bookkeeping are listed, too.") boolean hidden,
+      @Flat ServiceFilter filter,
       @Doc("The member from which round trips are told; by default this node.")
           Optional<String> near,
       @Doc(
@@ -121,7 +110,7 @@ final class ServicesEndpoint {
 
   CompletableFuture<Reply> list(Call call) {
     Asked asked = call.query().as(Asked.class);
-    Predicate<Service> filter = filter(asked);
+
     String near = asked.near().orElseGet(() -> community.localMember().name());
     Comparator<Seen> order = Query.made("sort", () -> order(asked.sort()));
     Optional<Page> page = call.query().page("services", "sort");
@@ -131,52 +120,9 @@ final class ServicesEndpoint {
                 .orElseGet(() -> new Listed<>(order, asked.limit()));
     return lists.answer(
         List.of("services", call.query().asked(), near),
-        () -> render(candidates(asked).filter(filter), near, list.get(), asked),
+        () -> render(near, list.get(), asked.filter()),
         call.knownEtag(),
         asked.patience());
-  }
-
-  /** Uses the catalogue's indexes, and asks other nodes for what a full catalogue has left out. */
-  private Stream<Service> candidates(Asked asked) {
-    var services = community.services();
-    if (!asked.node().isEmpty()) {
-      services.distant().ifPresent(distant -> distant.fetch(asked.node()));
-      return asked.node().stream().distinct().flatMap(services::stored);
-    }
-    Set<String> types =
-        asked.type().stream()
-            .map(type -> type.toLowerCase(Locale.ROOT))
-            .collect(Collectors.toSet());
-    if (!asked.text().isEmpty()
-        || (!types.isEmpty() && services.ofTypes(types).limit(FEW).count() < FEW)) {
-      services.distant().ifPresent(distant -> distant.search(asked.type(), asked.text()));
-    }
-    return types.isEmpty() ? services.each() : services.ofTypes(types);
-  }
-
-  private static Predicate<Service> filter(Asked asked) {
-    List<String> texts = asked.text().stream().map(text -> text.toLowerCase(Locale.ROOT)).toList();
-    return service ->
-        (asked.hidden() || !service.hidden())
-            && (asked.hidden() || !asked.type().isEmpty() || !Bookkeeping.includes(service.offer()))
-            && (asked.type().isEmpty() || asked.type().contains(service.offer().type()))
-            && (asked.node().isEmpty() || asked.node().contains(service.node()))
-            && (asked.health().isEmpty()
-                || asked.health().contains(service.offer().health().state()))
-            && (asked.trust().isEmpty() || asked.trust().contains(service.trust()))
-            && texts.stream().allMatch(text -> said(service).contains(text));
-  }
-
-  private static String said(Service service) {
-    return String.join(
-            "\n",
-            service.node(),
-            service.id(),
-            service.offer().type(),
-            service.offer().name(),
-            service.offer().description(),
-            service.offer().attributes().toString())
-        .toLowerCase(Locale.ROOT);
   }
 
   private static Comparator<Seen> order(String text) {
@@ -189,7 +135,8 @@ final class ServicesEndpoint {
     return (descending ? order.reversed() : order).thenComparing(BY_NAME);
   }
 
-  private Reply render(Stream<Service> services, String near, Listed<Seen> list, Asked asked) {
+  private Reply render(String near, Listed<Seen> list, ServiceFilter asked) {
+    Stream<Service> services = asked.find(community.services());
     Optional<Message> incomplete =
         community
             .services()

@@ -145,7 +145,11 @@ final class Announcer {
       dads.announce(spec.id(), exposure.apply(offer.with(health(spec.id()))));
     } else {
       dads.announce(spec.id(), exposure.apply(offer));
-      monitor.start(spec.id(), () -> Checks.target(spec, serf), spec.plan().get(), Checks.isLocal(spec, serf));
+      monitor.start(
+          spec.id(),
+          () -> Checks.target(spec, serf),
+          spec.plan().get(),
+          Checks.isLocal(spec, serf));
     }
     show();
   }

@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 public final class Discovery implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Discovery.class);
   private static final long TICK = SECONDS.toNanos(5);
- private static final long RESTART_LEAD_MILLIS = 500;
+  private static final long RESTART_LEAD_MILLIS = 500;
 
   private final DiscoveryConfig config;
   private final Serf serf;
@@ -182,11 +182,12 @@ public final class Discovery implements AutoCloseable {
   }
 
   /**
-   * Tells the community that this node will leave only to restart, so that its services stay offered
-   * for a while. Completes when the leave may follow, also if the tags have no room for it.
+   * Tells the community that this node will leave only to restart, so that its services stay
+   * offered for a while. Completes when the leave may follow, also if the tags have no room for it.
    */
   public CompletableFuture<Void> announceRestart() {
-    return mirror.updateTags(Map.of(Neighbours.RESTART_TAG, "1"), Set.of())
+    return mirror
+        .updateTags(Map.of(Neighbours.RESTART_TAG, "1"), Set.of())
         .handle((done, failure) -> true)
         .completeOnTimeout(true, RESTART_LEAD_MILLIS, MILLISECONDS)
         .thenAccept(any -> {});

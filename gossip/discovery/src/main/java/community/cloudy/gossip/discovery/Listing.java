@@ -1,6 +1,5 @@
 package community.cloudy.gossip.discovery;
 
-import community.cloudy.gossip.discovery.catalogue.Bookkeeping;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import community.cloudy.base.Message;
@@ -8,6 +7,7 @@ import community.cloudy.gossip.discovery.Announcement.Offer;
 import community.cloudy.gossip.discovery.Health.State;
 import community.cloudy.gossip.discovery.Neighbours.Neighbour;
 import community.cloudy.gossip.discovery.Service.Trust;
+import community.cloudy.gossip.discovery.catalogue.Bookkeeping;
 import community.cloudy.gossip.discovery.catalogue.Dads.Known;
 import community.cloudy.gossip.discovery.catalogue.Statements;
 import community.cloudy.gossip.discovery.legacy.LegacyService;
@@ -241,8 +241,11 @@ record Listing(
     if (neighbour.isRestarting(now) && !Bookkeeping.includes(told.offer)) {
       Health last = told.offer.health();
       return new Standing(
-          last.state() == State.FAILING ? last : new Health(State.UNKNOWN, Message.of("node-agent-restarts")),
-          false, Message.of("listed-node-restarts", told.node).toString());
+          last.state() == State.FAILING
+              ? last
+              : new Health(State.UNKNOWN, Message.of("node-agent-restarts")),
+          false,
+          Message.of("listed-node-restarts", told.node).toString());
     }
     Duration gone = Duration.ofNanos(Math.max(0, now - neighbour.since()));
     boolean hidden = status != MemberStatus.FAILED || gone.compareTo(hideAfter) > 0;

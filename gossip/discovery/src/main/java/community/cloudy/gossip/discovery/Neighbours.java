@@ -1,12 +1,13 @@
 package community.cloudy.gossip.discovery;
 
-import community.cloudy.gossip.serf.MemberStatus;
 import static java.util.concurrent.TimeUnit.SECONDS;
+
 import community.cloudy.gossip.discovery.catalogue.Dads;
 import community.cloudy.gossip.discovery.legacy.LegacyService;
 import community.cloudy.gossip.discovery.legacy.LegacyTag;
 import community.cloudy.gossip.discovery.legacy.LegacyTagException;
 import community.cloudy.gossip.serf.Member;
+import community.cloudy.gossip.serf.MemberStatus;
 import community.cloudy.gossip.serf.transport.Scheduler;
 import java.util.Collections;
 import java.util.HashSet;
@@ -49,7 +50,8 @@ final class Neighbours {
   record Neighbour(Member member, long since, String legacyTag, List<LegacyService> legacy) {
     boolean isRestarting(long now) {
       return (member.status() == MemberStatus.LEAVING || member.status() == MemberStatus.LEFT)
-          && member.tags().containsKey(RESTART_TAG) && now - since < RESTART;
+          && member.tags().containsKey(RESTART_TAG)
+          && now - since < RESTART;
     }
   }
 
@@ -72,10 +74,10 @@ final class Neighbours {
       legacy = isNew ? legacy : known.legacy;
     }
     Neighbour now = new Neighbour(member, since, tag, legacy);
- byName.put(member.name(), now);
- if (now.isRestarting(scheduler.nanoTime())) {
-   scheduler.schedule(RESTART, () -> changed.accept(member.name()));
- }
+    byName.put(member.name(), now);
+    if (now.isRestarting(scheduler.nanoTime())) {
+      scheduler.schedule(RESTART, () -> changed.accept(member.name()));
+    }
     if (isNew && !tag.isEmpty()) {
       worker.execute(() -> decode(member.name(), tag));
     }

@@ -104,7 +104,6 @@ final class ListingTest {
         .isEqualTo(besideLive);
   }
 
-
   @ParameterizedTest
   @CsvSource({
     "OK,      LEAVING, 0,  UNCHECKED,   false",
@@ -113,8 +112,11 @@ final class ListingTest {
     "OK,      LEFT,    90, UNAVAILABLE, true",
     "OK,      FAILED,  0,  NODE_FAILED, false"
   })
-  void aRestartWithdrawsNothingForAWhile(State health, MemberStatus node, int seconds, Availability expected, boolean hidden) throws Exception {
-    Service service = shown(new Health(health, ""), node, Map.of(Neighbours.RESTART_TAG, "1"), seconds);
+  void aRestartWithdrawsNothingForAWhile(
+      State health, MemberStatus node, int seconds, Availability expected, boolean hidden)
+      throws Exception {
+    Service service =
+        shown(new Health(health, ""), node, Map.of(Neighbours.RESTART_TAG, "1"), seconds);
 
     assertThat(service.availability()).isEqualTo(expected);
     assertThat(service.hidden()).isEqualTo(hidden);

@@ -37,14 +37,14 @@ final class CatalogueSync implements AutoCloseable {
   private final ModuleContext.Cancellable listening;
   private final AtomicBoolean dirty = new AtomicBoolean(true);
   private final AtomicBoolean pushing = new AtomicBoolean();
- private final TaskQueue pushes;
- private final Runnable anew;
+  private final TaskQueue pushes;
+  private final Runnable anew;
   private int ticks;
   private long tickedAt = System.nanoTime();
   private int failures;
- private boolean isInSync;
- private double credit = BURST;
- private long creditedAt = System.nanoTime();
+  private boolean isInSync;
+  private double credit = BURST;
+  private long creditedAt = System.nanoTime();
   private volatile Seen seen = new Seen(0, 0, Optional.empty(), false);
 
   /**
@@ -67,7 +67,7 @@ final class CatalogueSync implements AutoCloseable {
     this.context = context;
     this.settings = settings;
     pushes = context.queue("dns-updates");
- Name name = settings.catalogue().zone().name();
+    Name name = settings.catalogue().zone().name();
     zone =
         new CommunityZone(
             name,
@@ -96,9 +96,9 @@ final class CatalogueSync implements AutoCloseable {
                 node -> {
                   zone.changed(node);
                   dirty.set(true);
- if (pushing.compareAndSet(false, true)) {
-   pushes.execute(this::push);
- }
+                  if (pushing.compareAndSet(false, true)) {
+                    pushes.execute(this::push);
+                  }
                 });
   }
 
@@ -145,8 +145,8 @@ final class CatalogueSync implements AutoCloseable {
         publicZone.get().sync(ticks);
       }
       failures = 0;
- isInSync = true;
- credit = Math.max(0, credit - Math.min(1, changed));
+      isInSync = true;
+      credit = Math.max(0, credit - Math.min(1, changed));
       see(new Seen(zone.size(), seen.changes() + changed, Optional.empty(), false));
     } catch (IOException e) {
       dirty.set(true);
@@ -193,6 +193,6 @@ final class CatalogueSync implements AutoCloseable {
   @Override
   public void close() {
     listening.close();
- pushes.close();
+    pushes.close();
   }
 }

@@ -107,13 +107,17 @@ final class BindIT {
   @Test
   void aChangeReachesNamedWithoutAPoll() {
     ready(bed.start(bed.settings("")));
-    await().untilAsserted(() -> assertThat(bed.dig("attic.cloudy.internal", "A")).containsExactly("127.0.0.1"));
+    await()
+        .untilAsserted(
+            () -> assertThat(bed.dig("attic.cloudy.internal", "A")).containsExactly("127.0.0.1"));
     bed.context.pausePeriodicTasks();
 
     for (String address : List.of("10.9.8.7", "10.9.8.6")) {
       bed.catalogue.set(List.of(Bed.service("roof", "page", "website", address, State.OK)));
 
-      await().untilAsserted(() -> assertThat(bed.dig("page.roof.cloudy.internal", "A")).containsExactly(address));
+      await()
+          .untilAsserted(
+              () -> assertThat(bed.dig("page.roof.cloudy.internal", "A")).containsExactly(address));
     }
   }
 

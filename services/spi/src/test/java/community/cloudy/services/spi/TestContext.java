@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 /** A context with real workloads, looked at often; what the community is, the test says. */
 public final class TestContext implements ModuleContext, AutoCloseable {
   private final AtomicLong skipped = new AtomicLong();
- private volatile boolean isPaused;
+  private volatile boolean isPaused;
   private static final Times OFTEN =
       new Times(
           Duration.ofMillis(200),
@@ -288,7 +288,9 @@ public final class TestContext implements ModuleContext, AutoCloseable {
     Runnable logged =
         () -> {
           try {
-            if (!isPaused) { task.run(); }
+            if (!isPaused) {
+              task.run();
+            }
           } catch (RuntimeException e) {
             LoggerFactory.getLogger(TestContext.class).warn("A repeated task failed", e);
           }
@@ -323,9 +325,11 @@ public final class TestContext implements ModuleContext, AutoCloseable {
   }
 
   /** Runs no periodic task from now on. */
- public void pausePeriodicTasks() { isPaused = true; }
+  public void pausePeriodicTasks() {
+    isPaused = true;
+  }
 
- /** Makes all probe results so much older. */
+  /** Makes all probe results so much older. */
   public void ageResults(Duration time) {
     skipped.addAndGet(time.toNanos());
   }

@@ -20,8 +20,8 @@ public record CheckPlan(Check check, Duration interval, Duration timeout, int do
   private static final Duration MAX_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration RECHECK = Duration.ofSeconds(2);
   private static final Duration AT_ONCE = Duration.ofMillis(50);
- private static final int USUAL_DOWN = 3;
- private static final int MAX_RESULTS = 10;
+  private static final int USUAL_DOWN = 3;
+  private static final int MAX_RESULTS = 10;
 
   /** Checks the ranges. */
   public CheckPlan {

@@ -112,7 +112,9 @@ public final class HealthMonitor implements AutoCloseable {
     start(serviceId, target, plan, false);
   }
 
-  /** Does the same; if the service {@code isLocal} to this machine, a refusal is confirmed at once. */
+  /**
+   * Does the same; if the service {@code isLocal} to this machine, a refusal is confirmed at once.
+   */
   public void start(String serviceId, Supplier<Target> target, CheckPlan plan, boolean isLocal) {
     stop(serviceId);
     Watch watch = new Watch(serviceId, target, plan, isLocal);
@@ -162,14 +164,14 @@ public final class HealthMonitor implements AutoCloseable {
     private final Supplier<Target> target;
     private final CheckPlan plan;
     private final boolean isLocal;
- private final Thresholds thresholds;
+    private final Thresholds thresholds;
     private Health health = Health.unchecked();
     private @Nullable Health last;
     private long lastAt;
     private Scheduler.@Nullable Timer timer;
 
     Watch(String id, Supplier<Target> target, CheckPlan plan, boolean isLocal) {
- this.isLocal = isLocal;
+      this.isLocal = isLocal;
       this.id = id;
       this.target = target;
       this.plan = plan;
@@ -244,7 +246,9 @@ public final class HealthMonitor implements AutoCloseable {
     }
 
     private Duration recheck(Health result) {
-      return isLocal && result.message().has("connection-refused") ? plan.recheckRefusal() : plan.recheck();
+      return isLocal && result.message().has("connection-refused")
+          ? plan.recheckRefusal()
+          : plan.recheck();
     }
 
     void pushed(Health result) {

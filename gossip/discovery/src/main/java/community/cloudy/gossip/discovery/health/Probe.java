@@ -34,9 +34,8 @@ import javax.net.ssl.SSLException;
  * take longer. Safe for many threads.
  */
 public final class Probe implements HealthMonitor.Prober {
-  
 
- private static final int MAX_DATAGRAM = 512;
+  private static final int MAX_DATAGRAM = 512;
   private static final int MAX_HOPS = 3;
   private static final Set<Integer> ASKS_FOR_LOGIN = Set.of(401, 403, 407);
 
@@ -68,7 +67,10 @@ public final class Probe implements HealthMonitor.Prober {
     } catch (ConnectException e) {
       // Java has no type for a refusal.
       String why = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT);
-      return failing(why.equals("connection refused") ? Message.of("connection-refused") : Message.uncoded(why));
+      return failing(
+          why.equals("connection refused")
+              ? Message.of("connection-refused")
+              : Message.uncoded(why));
     } catch (PortUnreachableException e) {
       return failing(Message.of("connection-refused"));
     } catch (NoRouteToHostException e) {

@@ -1,13 +1,11 @@
 package community.cloudy.gossip.discovery.health;
 
-import community.cloudy.base.Message;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static community.cloudy.gossip.discovery.Health.State.FAILING;
 import static community.cloudy.gossip.discovery.Health.State.OK;
 import static community.cloudy.gossip.discovery.Health.State.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.serf.simulation.VirtualTime;
 import java.time.Duration;
@@ -22,6 +20,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HealthMonitorTest {
   private static final Health GOOD = new Health(OK, "good");
@@ -105,9 +105,14 @@ class HealthMonitorTest {
     "connection-refused, false, 3, true",
     "no-route-to-host,   true,  3, true"
   })
-  void onlyALocalRefusalIsConfirmedAtOnce(String failure, boolean isLocal, int down, boolean waits) {
+  void onlyALocalRefusalIsConfirmedAtOnce(
+      String failure, boolean isLocal, int down, boolean waits) {
     servers.put(target(80), GOOD);
-    monitor.start("web", () -> target(80), new CheckPlan(PLAN.check(), PLAN.interval(), PLAN.timeout(), down, 2), isLocal);
+    monitor.start(
+        "web",
+        () -> target(80),
+        new CheckPlan(PLAN.check(), PLAN.interval(), PLAN.timeout(), down, 2),
+        isLocal);
     time.pass(seconds(3));
     servers.put(target(80), new Health(FAILING, Message.of(failure)));
 

@@ -240,7 +240,7 @@ final class ProbeIT {
   void saysThatNobodyListens() throws Exception {
     Target nobody = Servers.local(Ports.free());
     assertThat(probed(WEB, nobody).message().code()).isEqualTo("connection-refused");
- assertFailing(probed(WEB, nobody), "connection refused");
+    assertFailing(probed(WEB, nobody), "connection refused");
     assertFailing(probed(new Check.Tcp(), nobody), "connection refused");
     assertFailing(probed(new Check.Udp(), nobody), "connection refused");
     assertFailing(probed(new Check.Dns("a.example"), nobody), "connection refused");
