@@ -252,7 +252,7 @@ public final class RunningAgent implements AutoCloseable {
   }
 
   /** Ends what modules of an agent in {@code folder} have left running, after a failed test. */
-  static void endServices(Path folder) throws IOException {
+  public static void endServices(Path folder) throws IOException {
     endAll(folder.resolve("state/services"));
   }
 

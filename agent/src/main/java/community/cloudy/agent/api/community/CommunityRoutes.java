@@ -62,6 +62,12 @@ public final class CommunityRoutes {
             Deed.of("invitation.withdraw"),
             invitations::withdraw),
         Route.get("services", VIEWER, "/v1/services", ServicesEndpoint.PARAMETERS, services::list),
+        Route.get(
+            "prometheusTargets",
+            VIEWER,
+            "/v1/services/prometheus",
+            ServiceFilter.PARAMETERS,
+            new PrometheusTargets(node.community(), waiting.lists())::list),
         Route.get("service", VIEWER, "/v1/services/{node}/{id}", services::one),
         Route.get("announcements", VIEWER, "/v1/announcements", own::list),
         Route.post(

@@ -123,6 +123,11 @@ public final class CommunityWords {
             "Services of nodes that are gone are left out unless hidden is true. With If-None-Match"
                 + " and wait, answers when the list is another one, or with 304 once the time is"
                 + " up.");
+    api.lists(
+            "prometheusTargets",
+            "Lists services for Prometheus's HTTP service discovery.",
+            PrometheusTargets.ANSWER)
+        .asks(ServiceFilter.class);
     api.tells("service", "Tells all of one service, with the reasons.", ServiceJson.class);
     api.tells(
         "announcements",

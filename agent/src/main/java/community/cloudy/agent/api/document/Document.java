@@ -7,6 +7,7 @@ import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.ServiceModule;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Field;
+import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -60,6 +61,11 @@ public final class Document {
   /** Adds the fields of {@code more} to {@code type}, whose answers have them only at times. */
   public void adds(Class<?> type, Class<?> more) {
     schemas.add(type, more);
+  }
+
+  /** Describes one that answers with a bare list, because another program's format has that. */
+  public Operation lists(String id, String summary, Type list) {
+    return operation(id, summary, 200).answers("application/json", list);
   }
 
   /** Describes one whose answer is no JSON. */
