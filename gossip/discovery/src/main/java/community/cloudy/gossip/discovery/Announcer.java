@@ -4,6 +4,7 @@ import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.DiscoveryException.Code;
 import community.cloudy.gossip.discovery.catalogue.Dads;
 import community.cloudy.gossip.discovery.catalogue.Statements;
+import community.cloudy.gossip.discovery.health.Check;
 import community.cloudy.gossip.discovery.health.HealthMonitor;
 import community.cloudy.gossip.discovery.health.Probe;
 import community.cloudy.gossip.discovery.health.Report;
@@ -29,6 +30,7 @@ final class Announcer {
   private final LegacyMirror mirror;
   private final HealthMonitor monitor;
   private final SortedMap<String, ServiceSpec> specs = new ConcurrentSkipListMap<>();
+  private final Map<String, Health> failingAtStart = new HashMap<>();
   private Optional<LinkPresence> link = Optional.empty();
   private PortExposure exposure = PortExposure.DIRECT;
 
@@ -55,6 +57,13 @@ final class Announcer {
   /** Announces what was stored; on the event loop. */
   void start(Optional<LinkPresence> presence) {
     link = presence;
+    for (Dads.Known known : dads.knownOfNode(serf.localMember().name())) {
+      Announcement said = known.announcement();
+      said.offer()
+          .map(Announcement.Offer::health)
+          .filter(it -> it.state() == Health.State.FAILING)
+          .ifPresent(it -> failingAtStart.put(said.id(), it));
+    }
     files.services().forEach(this::apply);
   }
 
@@ -121,6 +130,7 @@ final class Announcer {
     loop.call(
         () -> {
           specs.remove(id);
+          failingAtStart.remove(id);
           monitor.stop(id);
           dads.withdraw(id);
           show();
@@ -137,14 +147,14 @@ final class Announcer {
     if (spec.equals(before)) {
       return;
     }
-    Announcement.Offer offer = witnessing.told(spec);
     if (spec.plan().isEmpty()) {
       monitor.stop(spec.id());
-      dads.announce(spec.id(), exposure.apply(offer));
+      announceWith(spec, Health.unchecked());
     } else if (before != null && before.plan().equals(spec.plan()) && isSamePlace(before, spec)) {
-      dads.announce(spec.id(), exposure.apply(offer.with(health(spec.id()))));
+      announceWith(spec, health(spec.id()));
     } else {
-      dads.announce(spec.id(), exposure.apply(offer));
+      monitor.stop(spec.id());
+      announceWith(spec, Health.unchecked());
       monitor.start(
           spec.id(),
           () -> Checks.target(spec, serf),
@@ -169,15 +179,36 @@ final class Announcer {
   private void healthChanged(String id, Health health) {
     ServiceSpec spec = specs.get(id);
     if (spec != null && !closed) {
-      Announcement.Offer offer = witnessing.told(spec);
-      try {
-        dads.announce(id, exposure.apply(offer.with(health)));
-      } catch (IllegalArgumentException e) {
-        // The evidence made it too long; the state is what counts.
-        dads.announce(id, exposure.apply(offer.with(new Health(health.state(), Message.EMPTY))));
-      }
+      announceWith(spec, health);
       show();
     }
+  }
+
+  private void announceWith(ServiceSpec spec, Health checked) {
+    if (checked.state() != Health.State.UNKNOWN || !isAboutToBeDecided(spec)) {
+      failingAtStart.remove(spec.id());
+    }
+    // A restart of the agent must not offer a failing service until its checks have failed again.
+    Health health = failingAtStart.getOrDefault(spec.id(), checked);
+    Announcement.Offer offer = witnessing.told(spec);
+    try {
+      dads.announce(spec.id(), exposure.apply(offer.with(health)));
+    } catch (IllegalArgumentException e) {
+      // The evidence made it too long; the state is what counts.
+      dads.announce(
+          spec.id(), exposure.apply(offer.with(new Health(health.state(), Message.EMPTY))));
+    }
+  }
+
+  /** A pushed result may never come, and silence by UDP decides nothing. */
+  private boolean isAboutToBeDecided(ServiceSpec spec) {
+    return spec.plan()
+            .filter(it -> !(it.check() instanceof Check.Pushed || it.check() instanceof Check.Udp))
+            .isPresent()
+        && monitor
+            .report(spec.id())
+            .filter(it -> it.last().state() == Health.State.UNKNOWN)
+            .isEmpty();
   }
 
   private void requireOwn(String id) {

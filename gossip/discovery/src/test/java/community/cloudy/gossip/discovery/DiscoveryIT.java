@@ -178,6 +178,24 @@ class DiscoveryIT {
   }
 
   @Test
+  void aFailingServiceIsNotOfferedAgainByARestart() throws Exception {
+    KeyPair keys = keys();
+    Node first = node("attic", keys);
+    first.discovery.announce(spec("garden", Ports.free(), new Check.Tcp()), false);
+    eventually(() -> !first.service("attic", "garden").orElseThrow().availability().isLive());
+    close();
+
+    Node again = node("attic", keys);
+
+    eventually(
+        () -> {
+          assertThat(again.service("attic", "garden").orElseThrow().availability())
+              .isEqualTo(Availability.UNAVAILABLE);
+          return again.discovery.report("garden").filter(it -> it.inRow() > 2).isPresent();
+        });
+  }
+
+  @Test
   void aServiceIsSeenByOthersWithItsHealthUntilItIsWithdrawn() throws Exception {
     HttpServer web = web();
     Node attic = node("attic");

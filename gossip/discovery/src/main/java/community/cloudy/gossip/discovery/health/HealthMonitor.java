@@ -267,6 +267,9 @@ public final class HealthMonitor implements AutoCloseable {
     }
 
     private void notPushed() {
+      if (health.state() == State.FAILING) {
+        return; // Unknown would offer it to clients again.
+      }
       boolean news = false;
       for (int i = 0; i < plan.down(); i++) {
         news |= take(new Health(State.UNKNOWN, Message.of("no-result-reported-in-time")));

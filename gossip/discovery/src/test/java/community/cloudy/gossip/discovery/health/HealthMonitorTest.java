@@ -333,4 +333,14 @@ class HealthMonitorTest {
     time.pass(seconds(5));
     assertThat(changes).containsExactly("web OK good", "web FAILING bad", "web OK good");
   }
+
+  @Test
+  void silenceDoesNotEndAReportedFailure() {
+    monitor.start("sync", target(80), PUSHED);
+    List.of(BAD, BAD, BAD).forEach(it -> monitor.push("sync", it));
+
+    time.pass(seconds(300));
+
+    assertThat(monitor.report("sync").orElseThrow().health()).isEqualTo(BAD);
+  }
 }
