@@ -6,8 +6,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Record;
@@ -111,7 +113,9 @@ public final class LiveZone {
   private List<Update> updates(Set<Record> now, Set<Record> wanted) {
     List<Record> changed = new ArrayList<>();
     now.stream().filter(record -> !wanted.contains(record)).forEach(changed::add);
-    wanted.stream().filter(record -> !now.contains(record)).forEach(changed::add);
+    // Records that differ only in their TTL are equal.
+    Map<Record, Long> ttls = now.stream().collect(Collectors.toMap(it -> it, Record::getTTL));
+    wanted.stream().filter(it -> ttls.getOrDefault(it, -1L) != it.getTTL()).forEach(changed::add);
     // What changes at one name goes together, so that the name is never without an answer.
     changed.sort(Comparator.comparing(Record::getName));
     List<Update> updates = new ArrayList<>();

@@ -221,6 +221,18 @@ final class CommunityNamesTest {
   }
 
   @Test
+  void aChangedTtlReachesRecordsThatAreServed() throws IOException {
+    Server server = new Server();
+    Name name = Records.below("n", ZONE);
+    server.held.add(Records.text(name, 30, List.of("t")));
+
+    int changed =
+        new LiveZone(ZONE, TTL, server).become(Set.of(Records.text(name, 5, List.of("t"))));
+
+    assertThat(changed).isEqualTo(1);
+  }
+
+  @Test
   void sendsOnlyWhatDiffers() throws IOException {
     Server server = new Server();
     LiveZone zone = new LiveZone(ZONE, Duration.ofSeconds(30), server);
