@@ -213,6 +213,12 @@ public final class Dockerd implements AutoCloseable {
     }
   }
 
+  /** Sends the engine a signal, such as STOP or CONT. */
+  public void signalEngine(String signal) throws IOException, InterruptedException {
+    assertThat(new ProcessBuilder("kill", "-" + signal, "" + engine.pid()).start().waitFor())
+        .isZero();
+  }
+
   private static void end(Process process) throws InterruptedException {
     process.destroyForcibly();
     assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();

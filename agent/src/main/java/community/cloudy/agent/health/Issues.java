@@ -75,6 +75,12 @@ public final class Issues {
   }
 
   private HealthReport report(Duration maxAge) {
+    return node.containers()
+        .map(host -> host.engine().withoutWaitingIfFrozen(() -> runChecks(maxAge)))
+        .orElseGet(() -> runChecks(maxAge));
+  }
+
+  private HealthReport runChecks(Duration maxAge) {
     Instant now = node.clock().instant();
     List<ModuleState> modules =
         node.modules().states().stream()

@@ -43,6 +43,7 @@ final class Connection implements AutoCloseable {
   private final Semaphore permits;
   private final TaskQueue watchdog;
   private final CopyOnWriteArrayList<Runnable> whenLost = new CopyOnWriteArrayList<>();
+  private final ThreadLocal<Boolean> isGivenUp = ThreadLocal.withInitial(() -> false);
   private @Nullable Opened opened;
   private boolean closed;
 
@@ -116,6 +117,40 @@ final class Connection implements AutoCloseable {
     }
   }
 
+  /** Does {@code work}, whose requests on this thread fail at once if a ping times out first. */
+  <T> T unlessSilent(Duration patience, Supplier<T> work) {
+    isGivenUp.set(isSilent(patience));
+    try {
+      return work.get();
+    } finally {
+      isGivenUp.remove();
+    }
+  }
+
+  boolean isGivenUp() {
+    return isGivenUp.get();
+  }
+
+  private boolean isSilent(Duration patience) {
+    DockerHttpClient.Request ping =
+        DockerHttpClient.Request.builder()
+            .method(DockerHttpClient.Request.Method.GET)
+            .path("/_ping")
+            .build();
+    try {
+      return askApart(
+          Message.of("action-use-engine"),
+          patience,
+          http -> {
+            http.execute(ping).close();
+            return false;
+          });
+    } catch (EngineException e) {
+      // Any other failure is quick, and the requests say it better.
+      return e.getCause() instanceof TimeoutException;
+    }
+  }
+
   private <T> T once(Message action, Duration atMost, Function<Opened, T> command) {
     Opened current = open(action);
     try {
@@ -178,6 +213,9 @@ final class Connection implements AutoCloseable {
 
   /** Returns the clients; asks the engine's version if there are none. */
   Opened open(Message action) {
+    if (isGivenUp()) {
+      throw Failures.of(action, new TimeoutException("no answer"));
+    }
     synchronized (this) {
       if (opened != null) {
         return opened;

@@ -8,9 +8,11 @@ import community.cloudy.base.Message;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -80,7 +82,16 @@ public final class Engine implements AutoCloseable {
 
   /** Returns whether the engine can be used; asks it unless its events are being read. */
   public EngineStatus status() {
-    return watch.status().orElseGet(this::ask);
+    return watch.status().filter(any -> !connection.isGivenUp()).orElseGet(this::ask);
+  }
+
+  /**
+   * Does work that somebody waits for. If the engine does not answer a ping within ten seconds, the
+   * work's requests fail at once, instead of each after the timeout. Other threads keep their
+   * patience.
+   */
+  public <T> T withoutWaitingIfFrozen(Supplier<T> work) {
+    return connection.unlessSilent(Duration.ofSeconds(10), work);
   }
 
   private EngineStatus ask() {
