@@ -241,6 +241,13 @@ public final class SquidInstance implements ServiceInstance<SquidSettings> {
     apply(wanted, surroundings(wanted, around.parents(), around.federation()));
     browsers.follow();
     refreshBlocklists();
+    // The node's address may be another.
+    lookFromOutside();
+  }
+
+  @Override
+  public void probe() {
+    lookFromOutside();
   }
 
   private void changed() {
