@@ -215,6 +215,19 @@ final class OutagesIT {
   }
 
   @Test
+  void theDoctorNamesAFrozenDocker() throws Exception {
+    engine.signalEngine("STOP");
+    try {
+      // The command gives up after a minute, as each request to Docker does.
+      assertThat(node.run("doctor").output())
+          .containsPattern("stack +failing +the container engine does not answer");
+    } finally {
+      engine.signalEngine("CONT");
+    }
+    awaitCalm();
+  }
+
+  @Test
   void aMissingDiskIsOneIssueForAllItsApps() throws Exception {
     breakWiki();
     bash.said("umount -l disk");
@@ -316,6 +329,7 @@ final class OutagesIT {
       startAgent(" -Dcloudy.pace=1");
       assertThat(node.run("doctor", "--subjects").output())
           .containsPattern("stack blog +(unknown|failing)");
+      assertThat(node.run("stack", "ls").output()).containsPattern("blog +(unknown|failing)");
       node.close();
       startAgent("");
       bash.said("echo 200 >disk/blog/status");

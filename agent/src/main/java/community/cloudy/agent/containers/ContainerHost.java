@@ -161,6 +161,13 @@ public final class ContainerHost implements AutoCloseable {
     UnusedImages images =
         new UnusedImages(
             engine, stacks, state.resolve("images.json"), config.pruneAfter(), System::nanoTime);
+    StackProbes probes =
+        new StackProbes(
+            stacks,
+            apps.running(),
+            name -> App.among(stacks.appliedFiles(name).content()),
+            clock,
+            System::nanoTime);
     SharedContainers shared =
         new SharedContainers(
             community.services(),
@@ -168,7 +175,8 @@ public final class ContainerHost implements AutoCloseable {
             at ->
                 at.equals(community.listenAddress().getHostAddress())
                     && !community.listenAddress().equals(community.address()),
-            stacks.access()::isPrivateSite);
+            stacks.access()::isPrivateSite,
+            probes::failure);
     Activation activation =
         Activation.start(
             engine,
@@ -185,12 +193,7 @@ public final class ContainerHost implements AutoCloseable {
             adopted,
             stacks,
             apps,
-            new StackProbes(
-                stacks,
-                apps.running(),
-                name -> App.among(stacks.appliedFiles(name).content()),
-                clock,
-                System::nanoTime),
+            probes,
             images,
             shared,
             activation,

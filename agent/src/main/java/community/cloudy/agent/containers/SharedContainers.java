@@ -2,6 +2,7 @@ package community.cloudy.agent.containers;
 
 import community.cloudy.agent.community.ServiceIds;
 import community.cloudy.agent.community.Services;
+import community.cloudy.base.Message;
 import community.cloudy.base.state.ClosedFiles;
 import community.cloudy.containers.activation.Board;
 import community.cloudy.gossip.discovery.Announcement.Offer;
@@ -11,9 +12,11 @@ import community.cloudy.gossip.discovery.ServiceSpec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -29,11 +32,17 @@ public final class SharedContainers implements Board {
   private final ServiceIds file;
   private final Predicate<String> isBehindNat;
   private final Predicate<String> isPrivate;
+  private final Function<String, Optional<Message>> siteFailure;
   private final Set<String> kept;
   private final Map<String, ServiceSpec> unshared = new TreeMap<>();
 
   SharedContainers(
-      Services services, Path file, Predicate<String> isBehindNat, Predicate<String> isPrivate) {
+      Services services,
+      Path file,
+      Predicate<String> isBehindNat,
+      Predicate<String> isPrivate,
+      Function<String, Optional<Message>> siteFailure) {
+    this.siteFailure = siteFailure;
     this.isPrivate = isPrivate;
     this.isBehindNat = isBehindNat;
     this.services = services;
@@ -117,7 +126,14 @@ public final class SharedContainers implements Board {
   @Override
   public synchronized void push(String id, Health health) {
     if (!unshared.containsKey(id)) {
-      services.push(id, health);
+      // An open port says less than a visit of the site.
+      services.push(
+          id,
+          siteFailure
+              .apply(id)
+              .filter(any -> health.state() == Health.State.OK)
+              .map(why -> new Health(Health.State.FAILING, why))
+              .orElse(health));
     }
   }
 }

@@ -3,6 +3,7 @@ package community.cloudy.agent.containers;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.base.RefusedException;
+import community.cloudy.containers.access.AccessStore;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.apps.FrontDoor;
 import community.cloudy.containers.apps.RunningApps;
@@ -53,10 +54,16 @@ public final class StackProbes {
   private final CrashLoops crashes;
   private final Map<String, Visits> visits = new HashMap<>();
   private Set<String> known = Set.of();
+  private volatile Map<String, String> siteByService = Map.of();
+  private volatile boolean hasVisited;
 
   private record Site(Stack stack, Container container) {
     String name() {
       return stack.name() + "/" + container.service();
+    }
+
+    String service() {
+      return AccessStore.siteId(stack.name(), container.service());
     }
   }
 
@@ -106,6 +113,30 @@ public final class StackProbes {
                     .filter(it -> it.state() != Health.State.OK)
                     .map(SubjectStatus::evidence)
                     .findFirst());
+  }
+
+  /**
+   * Returns the state that lists show. A stack that has just been started is ok by its containers
+   * until its sites are first visited, seconds later; one that the agent has found running is not.
+   */
+  public StackState state(Stack stack) {
+    StackState state = StackState.of(stack);
+    boolean isInDoubt =
+        state == StackState.OK
+            && sites(stack).stream()
+                .anyMatch(
+                    it ->
+                        it.state() != Health.State.OK
+                            && (it.observed().isPresent() || !hasVisited));
+    return isInDoubt ? StackState.UNKNOWN : state;
+  }
+
+  /** Returns why the site fails that is announced under this id, if it does. */
+  Optional<Message> failure(String service) {
+    return Optional.ofNullable(siteByService.get(service))
+        .flatMap(sites::status)
+        .filter(it -> it.state() == Health.State.FAILING)
+        .map(SubjectStatus::evidence);
   }
 
   private Optional<String> crashed(Stack stack, Health.State state) {
@@ -179,6 +210,9 @@ public final class StackProbes {
             .toList();
     Set<String> names = expected.stream().map(Site::name).collect(Collectors.toSet());
     sites.expect(names);
+    siteByService =
+        expected.stream()
+            .collect(Collectors.toMap(Site::service, Site::name, (first, other) -> first));
     visits.keySet().retainAll(names);
     expected.stream()
         .filter(it -> !isChanging.test(it.stack().name()) && !it.stack().saving())
@@ -189,6 +223,7 @@ public final class StackProbes {
         .filter(it -> !present.contains(it))
         .forEach(it -> stacks.hooks().siteProblem(it, ""));
     known = present;
+    hasVisited = true;
     return sites.statuses().stream().allMatch(it -> it.state() == Health.State.OK);
   }
 

@@ -3,12 +3,14 @@ package community.cloudy.agent.containers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import community.cloudy.agent.FakeServices;
+import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,10 +21,13 @@ final class SharedContainersTest {
   private final FakeServices services = new FakeServices();
   private final ServiceSpec wiki = spec(ServiceSpec.idOf("container", "wiki-web"), "wiki-web");
   private SharedContainers shared;
+  private Optional<Message> siteFailure = Optional.empty();
 
   @BeforeEach
   void announce() {
-    shared = new SharedContainers(services, folder.resolve("unshared"), at -> false, id -> false);
+    shared =
+        new SharedContainers(
+            services, folder.resolve("unshared"), at -> false, id -> false, id -> siteFailure);
     shared.announce(wiki);
   }
 
@@ -48,6 +53,16 @@ final class SharedContainersTest {
   }
 
   @Test
+  void aServiceFailsWhileItsSiteDoes() {
+    siteFailure = Optional.of(Message.uncoded("status 502"));
+
+    shared.push(wiki.id(), new Health(Health.State.OK, "connected"));
+
+    assertThat(services.report(wiki.id()).orElseThrow().health())
+        .isEqualTo(new Health(Health.State.FAILING, "status 502"));
+  }
+
+  @Test
   void whatIsSharedAgainIsAnnounced() {
     shared.unshare(wiki.id());
 
@@ -64,7 +79,8 @@ final class SharedContainersTest {
     shared.withdraw(wiki.id());
 
     SharedContainers later =
-        new SharedContainers(services, folder.resolve("unshared"), at -> false, id -> false);
+        new SharedContainers(
+            services, folder.resolve("unshared"), at -> false, id -> false, id -> siteFailure);
     later.announce(wiki);
 
     assertThat(services.own()).isEmpty();

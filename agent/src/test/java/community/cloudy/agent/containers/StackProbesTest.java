@@ -137,6 +137,25 @@ final class StackProbesTest {
   }
 
   @Test
+  void listsAndTheAnnouncementFollowTheVisits() {
+    Stack stack = stack("one", ContainerHealth.NONE);
+    assertThat(probes.state(stack)).as("after the agent's start").isEqualTo(StackState.UNKNOWN);
+    afterRounds(1, "one");
+    assertThat(probes.state(stack)).isEqualTo(StackState.OK);
+
+    status = 502;
+    afterRounds(6, "one");
+    assertThat(probes.state(stack)).isEqualTo(StackState.UNKNOWN);
+    assertThat(probes.failure("container-blog-web")).as("before it is confirmed").isEmpty();
+    afterRounds(2, "one");
+    assertThat(probes.failure("container-blog-web").orElseThrow().toString()).contains("502");
+
+    status = 200;
+    afterRounds(1, "one");
+    assertThat(probes.failure("container-blog-web")).isEmpty();
+  }
+
+  @Test
   @StopsProbe(Kind.SITE)
   void aSiteIsOkOnlyAfterARecentVisit() {
     assertThat(afterRounds(0, "a").state()).isEqualTo(Health.State.UNKNOWN);

@@ -174,7 +174,7 @@ public final class InstalledEndpoint {
     Optional<String> byName = first(stack, id -> Optional.ofNullable(sites.get(id)));
     Optional<String> url = url(containers, Protocol.TCP).or(() -> byName).map(Printable::of);
     return new InstalledJson(
-        StackJson.Standing.of(stack),
+        StackJson.Standing.of(stack, host.probes().state(stack)),
         StackJson.problem(stack),
         Printable.of(title),
         app.flatMap(one -> icon(host, one)),

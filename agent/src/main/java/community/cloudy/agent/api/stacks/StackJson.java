@@ -30,9 +30,9 @@ public record StackJson(
   public static final String PROBLEM =
       "Why the last change did not succeed; of one in a Swarm also what does not run now, and why.";
 
-  public static StackJson of(Stack stack, Optional<StackApp> app) {
+  public static StackJson of(Stack stack, StackState state, Optional<StackApp> app) {
     return new StackJson(
-        Standing.of(stack),
+        Standing.of(stack, state),
         stack.applied(),
         stack.changed(),
         stack.swarm(),
@@ -55,15 +55,15 @@ public record StackJson(
       ContainerJson.Desired desired,
       StackState state,
       @Doc("Whether its first start failed, so that it has never run.") boolean installFailed) {
-    public static Standing of(Stack stack) {
+    public static Standing of(Stack stack, StackState state) {
       return new Standing(
           Printable.of(stack.name()),
           stack.managed(),
           ContainerJson.Desired.of(stack.up()),
-          StackState.of(stack),
+          state,
           stack.managed()
               && stack.applied() == 0
-              && StackState.of(stack) == StackState.DOWN
+              && state == StackState.DOWN
               && !stack.problem().isEmpty());
     }
   }

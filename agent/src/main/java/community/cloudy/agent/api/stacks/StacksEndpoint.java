@@ -190,7 +190,10 @@ final class StacksEndpoint {
   }
 
   private StackJson json(Stack stack) {
-    return StackJson.of(stack, engine.host().apps().installer().standing(stack).map(StackApp::of));
+    return StackJson.of(
+        stack,
+        engine.host().probes().state(stack),
+        engine.host().apps().installer().standing(stack).map(StackApp::of));
   }
 
   /** Tells its files; secrets, and what is no text, only by name. */
