@@ -23,14 +23,23 @@ public record Field(String name, RecordComponent component) {
 
   private static final Doc NOTHING = Objects.requireNonNull(Silent.class.getAnnotation(Doc.class));
 
+  // Reflection took a quarter of the time of a request with parameters.
+  private static final ClassValue<List<Field>> FIELDS =
+      new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(Class<?> type) {
+          return Stream.of(type.getRecordComponents())
+              .map(component -> new Field(name(component), component))
+              .toList();
+        }
+      };
+
   @Doc
   private static final class Silent {}
 
   /** Returns the components of a record, in order. */
   public static List<Field> of(Class<?> type) {
-    return Stream.of(type.getRecordComponents())
-        .map(component -> new Field(name(component), component))
-        .toList();
+    return FIELDS.get(type);
   }
 
   /** Returns the same as JSON has them: what is flat is replaced by its own. */
@@ -102,10 +111,7 @@ public record Field(String name, RecordComponent component) {
 
   /** Makes a record of the values of all its components. */
   public static Record make(Class<?> type, List<Object> values) {
-    Class<?>[] types =
-        Stream.of(type.getRecordComponents())
-            .map(RecordComponent::getType)
-            .toArray(Class<?>[]::new);
+    Class<?>[] types = of(type).stream().map(it -> it.component.getType()).toArray(Class<?>[]::new);
     try {
       Constructor<?> constructor = type.getDeclaredConstructor(types);
       constructor.setAccessible(true);
