@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Hides from viewers what may hold secrets. Compose fills a stack's variables into commands, labels
@@ -32,19 +33,27 @@ public record Redaction(boolean applies) {
    * What stands before the output of a program in the node's messages: the current phrases,
    * Compose's own, and those that releases stored.
    */
+  private static final List<String> QUOTES =
+      List.of(
+          beforeOutput(Message.of("quoted-log", HIDDEN)),
+          beforeOutput(Message.of("quoted-health-check", HIDDEN)),
+          beforeOutput(Message.of("compose-says", HIDDEN)),
+          "container is unhealthy:",
+          "It wrote last:",
+          "Its health check said:",
+          "Compose says:");
+
   private static final Pattern QUOTE =
-      Pattern.compile(
-          String.join(
-              "|",
-              beforeOutput(Message.of("quoted-log", HIDDEN)),
-              beforeOutput(Message.of("quoted-health-check", HIDDEN)),
-              beforeOutput(Message.of("compose-says", HIDDEN)),
-              "container is unhealthy:",
-              "It wrote last:|Its health check said:|Compose says:"));
+      Pattern.compile(QUOTES.stream().map(Pattern::quote).collect(Collectors.joining("|")));
+
+  /** Several times faster than the pattern, and every answer to a viewer is searched. */
+  private static boolean hasQuote(String text) {
+    return QUOTES.stream().anyMatch(text::contains);
+  }
 
   private static String beforeOutput(Message quote) {
     String text = quote.toString();
-    return Pattern.quote(text.substring(0, text.indexOf(HIDDEN)).strip());
+    return text.substring(0, text.indexOf(HIDDEN)).strip();
   }
 
   /** Returns the one for a caller. */
@@ -84,14 +93,14 @@ public record Redaction(boolean applies) {
       return answer;
     }
     byte[] body = reply.body().array();
-    return QUOTE.matcher(new String(body, StandardCharsets.UTF_8)).find()
+    return hasQuote(new String(body, StandardCharsets.UTF_8))
         ? reply.withBody(Json.write(cut(Json.read(body))))
         : reply;
   }
 
   /** Cuts quoted output from an event. */
   public String json(String json) {
-    return applies && QUOTE.matcher(json).find()
+    return applies && hasQuote(json)
         ? Json.text(cut(Json.read(json.getBytes(StandardCharsets.UTF_8))))
         : json;
   }
