@@ -175,6 +175,8 @@ class Story:
             return
         expected = alerts.subscribe(self.home)
         self.reboot()
+        if not self.home.attic.log("cloudy").rpartition(" shutdown=")[2].startswith("true"):
+            self.faults.append(f"{self.step}: the agent took the shutdown for its own restart")
         for app in list(self.apps):
             self.require_open(app)
         for subject, text in alerts.collect(self.home).items():

@@ -450,8 +450,10 @@ final class Agent implements AutoCloseable {
   }
 
   private void leave() {
+    boolean isShutdown = Systemd.isShuttingDown();
+    log.info("Leaving the community shutdown={}", isShutdown);
     try {
-      (Systemd.isShuttingDown() ? community().leaveForNow() : community().leaveToRestart())
+      (isShutdown ? community().leaveForNow() : community().leaveToRestart())
           .get(LEAVE_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {
       log.warn(
