@@ -68,8 +68,8 @@ def open_tap(switch: Host) -> int:
 
     with ThreadPoolExecutor(1) as thread:
         tap = thread.submit(inside).result()
-    fcntl.ioctl(tap, TUNSETIFF, struct.pack("16sH22x", b"line", IFF_TAP | IFF_NO_PI))
-    switch.sh("ip link set dev line master br0 up")
+    made = fcntl.ioctl(tap, TUNSETIFF, struct.pack("16sH22x", b"line%d", IFF_TAP | IFF_NO_PI))
+    switch.sh(f"ip link set dev {made[:made.index(0)].decode()} master br0 up")
     return tap
 
 
