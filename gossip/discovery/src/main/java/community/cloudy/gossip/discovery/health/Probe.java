@@ -34,7 +34,6 @@ import javax.net.ssl.SSLException;
  * take longer. Safe for many threads.
  */
 public final class Probe implements HealthMonitor.Prober {
-
   private static final int MAX_DATAGRAM = 512;
   private static final int MAX_HOPS = 3;
   private static final Set<Integer> ASKS_FOR_LOGIN = Set.of(401, 403, 407);
