@@ -58,7 +58,7 @@ final class DiscoveryClientsIT {
     }
     client = nodes.get(0);
     client
-        .set("api.listen=127.0.0.1:7000")
+        .set("api.listen=127.0.0.1:7000", "public_page.listen=127.0.0.1:8001")
         .with(
             """
         containers: {engine: }
@@ -72,7 +72,7 @@ final class DiscoveryClientsIT {
       Files.writeString(pages.resolve("index.html"), node.name());
       Files.writeString(pages.resolve("metrics"), "loaves 1\n");
       node.background("busybox", "httpd", "-f", "-p", "8080", "-h", pages.toString());
-      announce(node, "--type website --name Page");
+      announce(node, "--type website --name Page-of-" + node.name());
       announce(
           node, "--type metrics --name Node --attribute exporter=node --attribute Odd.Key-1=x");
       announce(node, "--type metrics --name Other --attribute exporter=other");
@@ -116,7 +116,7 @@ final class DiscoveryClientsIT {
     return names;
   }
 
-  /** Requires that DNS and the API offer the sites of these nodes. */
+  /** Requires that DNS, the API and the public page offer the sites of these nodes. */
   private void assertOffered(String... names) throws Exception {
     assertThat(
             client
@@ -128,6 +128,12 @@ final class DiscoveryClientsIT {
             JSON.readTree(client.cloudy("-o", "json", "services", "--type", "WebSite", "--offered"))
                 .findValuesAsText("node"))
         .containsExactlyInAnyOrder(names);
+    assertThat(
+            Pattern.compile("Page-of-(\\w+)")
+                .matcher(get("http://127.0.0.1:8001/"))
+                .results()
+                .map(it -> it.group(1)))
+        .containsExactlyInAnyOrder(names);
   }
 
   @Test
@@ -138,6 +144,9 @@ final class DiscoveryClientsIT {
     eventually(() -> assertThat(scraped()).containsExactlyInAnyOrder("barn up", "cellar up"));
     Site.Cloudy barn = nodes.get(1);
     Site.Cloudy cellar = nodes.get(2);
+    assertThat(client.cloudy("services", "--attribute", "odd.key-1"))
+        .contains("Node")
+        .doesNotContain("Other");
 
     barn.signal("TERM");
     barn.awaitExit();

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.gossip.serf.host.Namespaces;
 import community.cloudy.gossip.serf.host.Namespaces.Namespace;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -139,6 +141,48 @@ final class TwoBoxesIT {
 
     cut("-D");
     awaitView(all, whole);
+  }
+
+  @Test
+  void mdnsOffersAServiceOnlyWhileItDoesNotFail() throws Exception {
+    Site.Cloudy node = site.new Cloudy("box", "10.99.0.11", two.isolate(), "");
+    node.set("discovery.mdns=true", "node.community=valley").start();
+    List<Site.Running> pages = new ArrayList<>();
+    for (String name : List.of("Garden", "Shed")) {
+      String port = "808" + pages.size();
+      pages.add(node.background("python3", "-m", "http.server", "-d", folder.toString(), port));
+      String announce =
+          "announce --type website --scheme http --check-interval 1s --name "
+              + name
+              + " --port "
+              + port;
+      await().atMost(SOON).ignoreExceptions().untilAsserted(() -> node.cloudy(announce.split(" ")));
+    }
+    await().atMost(SOON).untilAsserted(() -> assertThat(browse()).contains("Garden", "Shed"));
+
+    pages.get(1).process().destroy();
+
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(browse()).contains("Garden").doesNotContain("Shed"));
+  }
+
+  /** Returns the raw answers to a question for web sites from the other box. */
+  private String browse() throws Exception {
+    String script =
+        """
+        import select, socket
+        udp = socket.socket(type=socket.SOCK_DGRAM)
+        udp.sendto(bytes(5) + b'\\1' + bytes(6) + b'\\5_http\\4_tcp\\5local\\0\\0\\x0c\\0\\1', ('224.0.0.251', 5353))
+        while select.select([udp], [], [], 2)[0]:
+            print(udp.recv(9000))
+        """;
+    return new String(
+        new ProcessBuilder(one.enter("python3", "-c", script))
+            .start()
+            .getInputStream()
+            .readAllBytes(),
+        StandardCharsets.US_ASCII);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import community.cloudy.agent.FakeCommunity;
 import community.cloudy.agent.community.Changes;
 import community.cloudy.gossip.discovery.Announcement.Offer;
+import community.cloudy.gossip.discovery.Availability;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
@@ -96,5 +97,37 @@ final class HostCatalogueTest {
         .map(Service::node)
         .hasSize(51)
         .endsWith("cellar");
+  }
+
+  @Test
+  void failedNodesDisplaceNoLiveOneFromTheNearest() {
+    Changes changes = new Changes();
+    FakeCommunity community = new FakeCommunity("attic", changes);
+    Service live = hidden("zenith", Service.Trust.OWN);
+    for (int i = 0; i < 50; i++) {
+      community
+          .services()
+          .add(
+              new Service(
+                  "n" + i,
+                  live.key(),
+                  live.id(),
+                  live.offer(),
+                  live.age(),
+                  1,
+                  Service.Trust.PINNED,
+                  false,
+                  false,
+                  live.seen(),
+                  List.of(),
+                  Availability.NODE_FAILED));
+    }
+    HostCatalogue catalogue = new HostCatalogue(community, changes, Runnable::run);
+    assertThat(catalogue.nearest("website")).isNotEmpty();
+
+    community.services().add(live);
+    changes.signal("zenith");
+
+    assertThat(catalogue.nearest("website")).containsExactly(live);
   }
 }

@@ -4,10 +4,13 @@ import static community.cloudy.services.squid.Announced.FEDERATED;
 import static community.cloudy.services.squid.Announced.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import community.cloudy.gossip.discovery.Availability;
+import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.Service.Trust;
 import community.cloudy.services.spi.TestCatalogue;
 import community.cloudy.services.squid.conf.Surroundings.Parent;
 import community.cloudy.services.squid.settings.Parents;
+import community.cloudy.services.squid.settings.SquidSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -110,5 +113,33 @@ final class NeighboursTest {
         .containsExactly("asks");
     assertThat(neighbours.forBrowsers(SquidFixture.settings(3128, "{'who':{'login':'none'}}")))
         .containsExactly(NEAR, FAR);
+  }
+
+  @Test
+  void aFailedNodesProxyIsOnlyALastResort() throws IOException {
+    Service it = proxy("near", NEAR.host(), Trust.PINNED, Map.of());
+    Service dead =
+        new Service(
+            "near",
+            it.key(),
+            it.id(),
+            it.offer(),
+            it.age(),
+            1,
+            it.trust(),
+            false,
+            false,
+            it.seen(),
+            List.of(),
+            Availability.NODE_FAILED);
+    SquidSettings open = SquidFixture.settings(3128, "{'who':{'login':'none'}}");
+
+    catalogue.set(List.of(dead, proxy("far", FAR.host(), Trust.PINNED, Map.of())));
+    assertThat(choose(List.of(NEAR))).containsExactly(FAR);
+    assertThat(neighbours.forBrowsers(open)).containsExactly(FAR);
+
+    catalogue.set(List.of(dead, proxy("own", "10.0.0.9", Trust.OWN, Map.of())));
+    assertThat(choose(List.of())).containsExactly(NEAR);
+    assertThat(neighbours.forBrowsers(open)).isEmpty();
   }
 }
