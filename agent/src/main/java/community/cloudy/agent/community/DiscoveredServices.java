@@ -146,4 +146,9 @@ record DiscoveredServices(Discovery discovery, OtherNetworks others) implements 
   public Stream<Service> imported() {
     return others.each();
   }
+
+  @Override
+  public Set<String> remembered() {
+    return discovery.remembered();
+  }
 }

@@ -129,6 +129,14 @@ public interface Services {
         .map(Discovery.Pin::key);
   }
 
+  /**
+   * Returns the nodes whose services are listed as before the restart, although they are no members
+   * now.
+   */
+  default Set<String> remembered() {
+    return Set.of();
+  }
+
   /** Returns those that other networks list. Their changes are not signalled. */
   default Stream<Service> imported() {
     return Stream.empty();

@@ -116,9 +116,11 @@ final class HostCatalogue implements Catalogue {
 
   @Override
   public Set<String> nodes() {
-    return Stream.concat(
+    return Stream.of(
             community.members().stream().map(Member::name),
+            community.services().remembered().stream(),
             community.services().imported().map(Service::node))
+        .flatMap(it -> it)
         .collect(Collectors.toSet());
   }
 

@@ -39,6 +39,7 @@ final class CoreState {
           cache("announced-address", TEXT),
           cache("box-address", TEXT),
           cache("discovery/seen.txt", TEXT),
+          cache("discovery/listed.txt", TEXT),
           cache("services/announced", TEXT),
           cache("discovery/configured", TEXT),
           cache("alerts.json", JSON),

@@ -116,14 +116,15 @@ final class DiscoveryClientsIT {
     return names;
   }
 
+  private List<String> srv(String type) throws Exception {
+    String answer =
+        client.run("dig", "+short", "@127.0.0.1", "_" + type + "._tcp.cloudy.internal", "SRV");
+    return answer.lines().map(it -> it.split("\\.")[1]).toList();
+  }
+
   /** Requires that DNS, the API and the public page offer the sites of these nodes. */
   private void assertOffered(String... names) throws Exception {
-    assertThat(
-            client
-                .run("dig", "+short", "@127.0.0.1", "_website._tcp.cloudy.internal", "SRV")
-                .lines()
-                .map(it -> it.split("\\.")[1]))
-        .containsExactlyInAnyOrder(names);
+    assertThat(srv("website")).containsExactlyInAnyOrder(names);
     assertThat(
             JSON.readTree(client.cloudy("-o", "json", "services", "--type", "WebSite", "--offered"))
                 .findValuesAsText("node"))
@@ -153,6 +154,7 @@ final class DiscoveryClientsIT {
     eventually(() -> assertThat(client.members().get("barn")).startsWith("left"));
     assertOffered("barn", "cellar");
     barn.start();
+    eventually(() -> assertThat(barn.members()).hasSize(3));
     eventually(() -> assertThat(client.members().get("barn")).startsWith("alive"));
 
     // Its page still answers, so only DNS can have ended its traffic.
@@ -164,6 +166,14 @@ final class DiscoveryClientsIT {
     barn.leave();
     eventually(() -> assertOffered("cellar"));
     eventually(() -> assertThat(servedBy()).containsExactly("cellar"));
+
+    client.signal("TERM");
+    client.awaitExit();
+    client.start();
+    announce(client, "--type wiki --name Notes --check none");
+    // Once DNS has that, the zone has been made anew.
+    eventually(() -> assertThat(srv("wiki")).contains("attic"));
+    assertOffered("cellar");
   }
 
   private void startHaproxy() throws Exception {

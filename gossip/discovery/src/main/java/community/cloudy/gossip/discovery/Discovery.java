@@ -130,6 +130,8 @@ public final class Discovery implements AutoCloseable {
     Discovery discovery = new Discovery(config, serf, clock, listener);
     discovery.call(discovery.checkpoints::restorePins);
     discovery.loop.inBatches(discovery.files.catalogue(), discovery.dads::restore);
+    discovery.loop.inBatches(
+        discovery.files.takeListed(), it -> discovery.neighbours.remember(it, config.hideAfter()));
     discovery.call(discovery::begin);
     return discovery;
   }
@@ -233,6 +235,14 @@ public final class Discovery implements AutoCloseable {
   /** Returns those of some types, given in lower case, without decoding the others. */
   public Stream<Service> servicesOfTypes(Set<String> types) {
     return call(() -> listing(dads.knownOfTypes(types))).services().filter(it -> it.hasType(types));
+  }
+
+  /**
+   * Returns the nodes whose services are listed as before the restart, although they are no members
+   * now.
+   */
+  public Set<String> remembered() {
+    return neighbours.remembered();
   }
 
   /** Returns what a full catalogue leaves out. */
@@ -504,10 +514,16 @@ public final class Discovery implements AutoCloseable {
               return List.copyOf(dads.stored());
             });
     Map<String, NodeKey> pins = call(dads::pins);
+    List<ListedNode> listed =
+        call(
+            () ->
+                neighbours.listed(
+                    it -> !it.equals(config.node()) && !dads.knownOfNode(it).isEmpty()));
     announcer.close();
     worker.close();
     witnessing.close();
     files.saveCatalogue(stored);
     files.savePins(pins);
+    files.saveListed(listed);
   }
 }

@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +26,8 @@ final class Files {
 
   private static final String HISTORY = "seen.txt";
   private static final int MAX_HISTORY = 1 << 20;
+  private static final String LISTED = "listed.txt";
+  private static final int MAX_LISTED = 1 << 23;
 
   private final Path folder;
   private final InstantSource clock;
@@ -148,6 +151,38 @@ final class Files {
       SafeFile.write(folder.resolve(HISTORY), bytes, "rw-------");
     } catch (IOException e) {
       log.warn("Could not keep what others saw of this node's services: {}", e.toString());
+    }
+  }
+
+  /**
+   * Reads and deletes what the last stop has saved, so that a start after a crash does not use it.
+   */
+  List<ListedNode> takeListed() {
+    Path file = folder.resolve(LISTED);
+    try {
+      if (!java.nio.file.Files.exists(file)) {
+        return List.of();
+      }
+      String text = new String(SafeFile.read(file, MAX_LISTED), StandardCharsets.US_ASCII);
+      java.nio.file.Files.delete(file);
+      long now = clock.instant().getEpochSecond();
+      return text.lines().flatMap(line -> ListedNode.parse(line, now).stream()).toList();
+    } catch (IOException e) {
+      log.warn("Could not read {}: {}", file, e.toString());
+      return List.of();
+    }
+  }
+
+  void saveListed(List<ListedNode> nodes) {
+    if (nodes.isEmpty()) {
+      return;
+    }
+    long now = clock.instant().getEpochSecond();
+    String text = nodes.stream().map(it -> it.line(now) + "\n").collect(Collectors.joining());
+    try {
+      SafeFile.write(folder.resolve(LISTED), text.getBytes(StandardCharsets.US_ASCII), "rw-------");
+    } catch (IOException e) {
+      log.warn("Could not keep whose services are listed: {}", e.toString());
     }
   }
 

@@ -9,15 +9,19 @@ import community.cloudy.gossip.discovery.legacy.LegacyTagException;
 import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.MemberStatus;
 import community.cloudy.gossip.serf.transport.Scheduler;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +40,10 @@ final class Neighbours {
   private final Executor worker;
   private final Map<String, Neighbour> byName = new ConcurrentHashMap<>();
   private final Set<String> legacyNodes = new HashSet<>();
+
+  /** Those that are known only from before the agent's restart. */
+  private final Set<String> remembered = ConcurrentHashMap.newKeySet();
+
   private final Consumer<String> changed;
   private long badTags;
 
@@ -68,7 +76,7 @@ final class Neighbours {
     List<LegacyService> legacy = List.of();
     boolean isNew = true;
     Neighbour known = byName.get(member.name());
-    if (known != null) {
+    if (!remembered.remove(member.name()) && known != null) {
       since = known.member.status() == member.status() ? known.since : since;
       isNew = !known.legacyTag.equals(tag);
       legacy = isNew ? legacy : known.legacy;
@@ -81,6 +89,61 @@ final class Neighbours {
     if (isNew && !tag.isEmpty()) {
       worker.execute(() -> decode(member.name(), tag));
     }
+  }
+
+  /**
+   * Returns the accepted nodes whose services are listed, to {@link #remember} at the next start.
+   */
+  List<ListedNode> listed(Predicate<String> isWanted) {
+    long now = scheduler.nanoTime();
+    List<ListedNode> nodes = new ArrayList<>();
+    for (Neighbour it : byName.values()) {
+      MemberStatus status = it.member.status();
+      if (isWanted.test(it.member.name())
+          && (status == MemberStatus.ALIVE
+              || status == MemberStatus.FAILED
+              || it.isRestarting(now))) {
+        nodes.add(
+            new ListedNode(
+                it.member.name(),
+                it.member.endpoint(),
+                status == MemberStatus.FAILED,
+                Duration.ofNanos(status == MemberStatus.ALIVE ? 0 : now - it.since)));
+      }
+    }
+    return nodes;
+  }
+
+  /** Goes on listing a node until it is met: as failed, or else as long as one that restarts. */
+  void remember(ListedNode node, Duration hideAfter) {
+    Duration left = (node.hasFailed() ? hideAfter : Duration.ofNanos(RESTART)).minus(node.age());
+    if (left.isNegative()) {
+      return;
+    }
+    Member member =
+        new Member(
+            node.name(),
+            node.endpoint(),
+            new TreeMap<>(Map.of(RESTART_TAG, "1")),
+            node.hasFailed() ? MemberStatus.FAILED : MemberStatus.LEFT,
+            new Member.Versions(0, 0, 0, 0, 0, 0));
+    byName.put(
+        node.name(),
+        new Neighbour(member, scheduler.nanoTime() - node.age().toNanos(), "", List.of()));
+    remembered.add(node.name());
+    scheduler.schedule(left.toNanos(), () -> forget(node.name()));
+  }
+
+  private void forget(String name) {
+    if (remembered.remove(name)) {
+      byName.remove(name);
+      changed.accept(name);
+    }
+  }
+
+  /** Returns the names of those that are listed without being members; for any thread. */
+  Set<String> remembered() {
+    return Set.copyOf(remembered);
   }
 
   void reaped(String name) {
@@ -117,7 +180,9 @@ final class Neighbours {
   }
 
   Optional<Member> find(String name) {
-    return Optional.ofNullable(byName.get(name)).map(Neighbour::member);
+    return Optional.ofNullable(byName.get(name))
+        .filter(any -> !remembered.contains(name))
+        .map(Neighbour::member);
   }
 
   /** Returns a live view that any thread may read, so that a lookup copies nothing. */

@@ -263,6 +263,39 @@ class DiscoveryIT {
   }
 
   @Test
+  void aRestartKeepsAFailedNodesServiceAndNotThatOfOneThatLeft() {
+    Node barn = node("barn");
+    Node attic = node("attic", barn);
+    Node cellar = node("cellar", barn);
+    for (Node node : List.of(attic, cellar)) {
+      node.discovery.announce(spec("garden", 9, new Check.Pushed()), false);
+    }
+    eventually(() -> barn.discovery.services().size() == 2);
+    for (Node node : List.of(attic, cellar)) {
+      node.discovery.close();
+      open.remove(node.discovery);
+    }
+    cellar.serf.leave().join();
+    attic.serf.close();
+    eventually(
+        () ->
+            barn.service("attic", "garden").orElseThrow().availability()
+                == Availability.NODE_FAILED);
+    eventually(() -> barn.service("cellar", "garden").orElseThrow().hidden());
+    barn.discovery.close();
+    open.remove(barn.discovery);
+
+    Node again = node("barn", barn.keys);
+
+    Service kept = again.service("attic", "garden").orElseThrow();
+    assertThat(kept.availability()).isEqualTo(Availability.NODE_FAILED);
+    assertThat(kept.offer().endpoints().get(0).host()).isEqualTo("127.0.0.1");
+    assertThat(again.discovery.remembered()).containsExactly("attic");
+    assertThat(again.discovery.node("attic")).as("it is no member").isEmpty();
+    assertThat(again.service("cellar", "garden").orElseThrow().hidden()).isTrue();
+  }
+
+  @Test
   void aRestartedNodeKnowsItsCommunityBeforeItMeetsAnybody() {
     Node attic = node("attic");
     Node barn = node("barn", attic);
@@ -275,7 +308,7 @@ class DiscoveryIT {
 
     Node alone = node("barn", barn.keys);
     Service kept = alone.service("attic", "garden").orElseThrow();
-    assertThat(kept.hidden()).isTrue();
+    assertThat(kept.availability()).isEqualTo(Availability.UNCHECKED);
     assertThat(kept.offer().health().state()).isEqualTo(State.UNKNOWN);
     assertThat(alone.discovery.pins()).extracting(Discovery.Pin::node).contains("attic", "barn");
   }
