@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** The monitor with its real threads, real time and a real server that goes away. */
@@ -29,6 +30,8 @@ final class HealthMonitorIT {
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free()), 0);
     server.start();
+    AtomicInteger running = new AtomicInteger();
+    AtomicInteger mostAtOnce = new AtomicInteger();
     try (EventLoop loop = EventLoop.start("owner")) {
       HealthMonitor monitor =
           new HealthMonitor(
@@ -37,7 +40,12 @@ final class HealthMonitorIT {
               (check, target, timeout) -> {
                 Thread thread = Thread.currentThread();
                 threads.put(thread.getName(), thread.isDaemon() ? "daemon" : "user");
-                return new Probe(new Random(1)).probe(check, target, timeout);
+                mostAtOnce.accumulateAndGet(running.incrementAndGet(), Math::max);
+                try {
+                  return new Probe(new Random(1)).probe(check, target, timeout);
+                } finally {
+                  running.decrementAndGet();
+                }
               },
               (id, health) -> {
                 assertThat(loop.inLoop()).isTrue();
@@ -54,7 +62,8 @@ final class HealthMonitorIT {
       server.stop(0);
       awaitAll(State.FAILING);
       loop.execute(monitor::close);
-      assertThat(threads.keySet()).isSubsetOf("probe-1", "probe-2", "probe-3", "probe-4");
+      assertThat(threads).containsOnlyKeys("probe");
+      assertThat(mostAtOnce).hasValueBetween(1, 4);
       assertThat(threads.values()).containsOnly("daemon");
     }
   }
