@@ -119,7 +119,7 @@ final class DiscoveryClientsIT {
   private List<String> srv(String type) throws Exception {
     String answer =
         client.run("dig", "+short", "@127.0.0.1", "_" + type + "._tcp.cloudy.internal", "SRV");
-    return answer.lines().map(it -> it.split("\\.")[1]).toList();
+    return answer.lines().map(it -> it.split("\\.", -1)[1]).toList();
   }
 
   /** Requires that DNS, the API and the public page offer the sites of these nodes. */
