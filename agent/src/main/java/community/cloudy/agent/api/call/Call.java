@@ -32,7 +32,7 @@ public record Call(
     /** Reads the two header fields. Any other range gets the whole content. */
     public static Optional<Rest> of(String range, String ifRange) {
       return Optional.of(range)
-          .filter(it -> it.matches("bytes=[1-9][0-9]{0,17}-"))
+          .filter(it -> !it.isEmpty() && it.matches("bytes=[1-9][0-9]{0,17}-"))
           .map(it -> new Rest(Long.parseLong(it.replaceAll("\\D", "")), ifRange));
     }
   }

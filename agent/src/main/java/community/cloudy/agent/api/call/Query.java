@@ -42,6 +42,11 @@ public final class Query {
     this.values = values;
   }
 
+  /** Returns the values of each parameter. */
+  public Map<String, List<String>> all() {
+    return Map.copyOf(values);
+  }
+
   /** Returns everything that is asked but how long the caller waits for it. */
   public Map<String, List<String>> asked() {
     Map<String, List<String>> asked = new HashMap<>(values);

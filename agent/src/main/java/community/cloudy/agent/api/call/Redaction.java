@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import community.cloudy.auth.Role;
 import community.cloudy.base.Message;
 import community.cloudy.services.spi.json.Json;
+import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,9 @@ public record Redaction(boolean applies) {
 
   private static final Pattern QUOTE =
       Pattern.compile(QUOTES.stream().map(Pattern::quote).collect(Collectors.joining("|")));
+
+  /** A cached answer is sent many times, and searching it took a quarter of each request. */
+  private static volatile WeakReference<byte[]> lastWithoutQuote = new WeakReference<>(new byte[0]);
 
   /** Several times faster than the pattern, and every answer to a viewer is searched. */
   private static boolean hasQuote(String text) {
@@ -93,9 +97,13 @@ public record Redaction(boolean applies) {
       return answer;
     }
     byte[] body = reply.body().array();
-    return hasQuote(new String(body, StandardCharsets.UTF_8))
-        ? reply.withBody(Json.write(cut(Json.read(body))))
-        : reply;
+    if (lastWithoutQuote.refersTo(body)) {
+      return reply;
+    } else if (hasQuote(new String(body, StandardCharsets.UTF_8))) {
+      return reply.withBody(Json.write(cut(Json.read(body))));
+    }
+    lastWithoutQuote = new WeakReference<>(body);
+    return reply;
   }
 
   /** Cuts quoted output from an event. */

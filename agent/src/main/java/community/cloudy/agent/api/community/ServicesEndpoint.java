@@ -7,6 +7,7 @@ import community.cloudy.agent.api.call.Query;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.stream.Listed;
 import community.cloudy.agent.api.stream.Lists;
+import community.cloudy.agent.api.stream.Newest;
 import community.cloudy.agent.api.stream.Watch;
 import community.cloudy.agent.community.Community;
 import community.cloudy.agent.community.Coordinates;
@@ -20,6 +21,7 @@ import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Flat;
 import community.cloudy.services.spi.json.Sentence;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
@@ -52,6 +54,11 @@ final class ServicesEndpoint {
 
   private final Community community;
   private final Lists lists;
+
+  /** Programs repeat the same few lookups, and parsing took a fifth of the time of each. */
+  private final Map<Map<String, List<String>>, Asked> parsed =
+      Collections.synchronizedMap(new Newest<>(8));
+
   private final Supplier<Map<String, String>> sites;
 
   record Asked(
@@ -109,9 +116,10 @@ final class ServicesEndpoint {
   }
 
   CompletableFuture<Reply> list(Call call) {
-    Asked asked = call.query().as(Asked.class);
+    Asked asked = parsed.computeIfAbsent(call.query().all(), any -> call.query().as(Asked.class));
 
-    String near = asked.near().orElseGet(() -> community.localMember().name());
+    // Not for an answer that is cached: asking gossip for the name means waiting for its thread.
+    Supplier<String> near = () -> asked.near().orElseGet(() -> community.localMember().name());
     Comparator<Seen> order = Query.made("sort", () -> order(asked.sort()));
     Optional<Page> page = call.query().page("services", "sort");
     Supplier<Listed<Seen>> list =
@@ -119,8 +127,8 @@ final class ServicesEndpoint {
             page.map(it -> new Listed<Seen>(it, seen -> Page.key(seen.node, seen.id)))
                 .orElseGet(() -> new Listed<>(order, asked.limit()));
     return lists.answer(
-        List.of("services", call.query().asked(), near),
-        () -> render(near, list.get(), asked.filter()),
+        List.of("services", call.query().asked()),
+        () -> render(near.get(), list.get(), asked.filter()),
         call.knownEtag(),
         asked.patience());
   }
