@@ -65,11 +65,24 @@ final class WebIT {
   }
 
   @Test
+  void namesTheWholeCommandThatSignsANodeWithALongName() throws Exception {
+    String node = "roof-of-the-old-school-in-sant-bartomeu-del-grau";
+    try (Bed bed = bed(node)) {
+      WebInstance web = bed.start("");
+      Bed.well(web);
+
+      assertThat(web.status().health().message().toString())
+          .endsWith("cloudy reverse-proxy sign " + node);
+    }
+  }
+
+  @Test
   void servesWhatIsAnnouncedByItsNameAndShowsAPageToOthers() throws Exception {
     try (Bed bed = bed("attic")) {
       WebInstance web = bed.start("");
       Bed.well(web);
-      assertThat(web.status().health().evidence()).contains("cloudy reverse-proxy sign attic");
+      assertThat(web.status().health().message().toString())
+          .endsWith("cloudy reverse-proxy sign attic");
       bed.catalogue.set(List.of(bed.announced("shop", "web-app", "/start")));
       String url = "http://" + SHOP + "/x?y";
       await().atMost(SOON).until(() -> bed.curl(url).contains("Path: /x?y"));
@@ -309,7 +322,7 @@ final class WebIT {
           .atMost(SOON)
           .untilAsserted(
               () ->
-                  assertThat(web.status().health().evidence())
+                  assertThat(web.status().health().message().toString())
                       .startsWith("the certificate expires on")
                       .endsWith("cloudy reverse-proxy sign attic"));
       assertThat(web.status().health().state()).isEqualTo(Health.State.FAILING);
