@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import community.cloudy.base.Message;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -53,6 +54,8 @@ public final class FileTrouble {
       return Message.of("io-damaged");
     } else if (failure instanceof NoSuchFileException) {
       return Message.of("io-absent");
+    } else if (failure instanceof FileAlreadyExistsException exists && exists.getReason() == null) {
+      return Message.of("io-exists", reason);
     } else if (known.contains("symbolic links")) {
       return Message.of("io-is-link");
     } else if (known.contains("no space left") || known.contains("quota exceeded")) {

@@ -1,14 +1,12 @@
 package community.cloudy.agent.api;
 
+import community.cloudy.containers.FileTrouble;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.PosixFileAttributeView;
@@ -48,22 +46,10 @@ record SocketFile(Path path) {
       return new SocketFile(path);
     } catch (IOException e) {
       throw new ApiStartException(
-          ("Could not create the socket %s: %s. Make its folder writable for this user, or choose"
-                  + " another with api.socket.")
-              .formatted(path, cause(e)),
+          "Could not create the socket %s: %s To use another path, set api.socket."
+              .formatted(path, FileTrouble.of(e)),
           e);
     }
-  }
-
-  private static String cause(IOException e) {
-    if (e instanceof AccessDeniedException) {
-      return "permission denied for " + e.getMessage();
-    } else if (e instanceof FileAlreadyExistsException) {
-      return e.getMessage() + " is not a folder";
-    } else if (e instanceof NoSuchFileException) {
-      return e.getMessage() + " does not exist";
-    }
-    return String.valueOf(e.getMessage());
   }
 
   private static void removeStale(Path path) throws IOException {

@@ -1,6 +1,7 @@
 package community.cloudy.agent.identity;
 
 import community.cloudy.base.SafeFile;
+import community.cloudy.containers.FileTrouble;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -141,12 +142,9 @@ public final class StateFolder implements AutoCloseable {
   }
 
   private static StateException unwritable(Path path, IOException e) {
-    String reason =
-        e instanceof AccessDeniedException ? "permission denied" : String.valueOf(e.getMessage());
     return new StateException(
-        ("Could not write to the state folder %s: %s. Make it writable for this user, or name"
-                + " another folder with node.data.")
-            .formatted(path, reason),
+        "Could not write to the state folder %s: %s To use another folder, set node.data."
+            .formatted(path, FileTrouble.of(e)),
         e);
   }
 

@@ -111,6 +111,19 @@ final class ApiStartTest {
   }
 
   @Test
+  void namesTheFileThatIsWhereTheSocketsFolderShouldBe() throws IOException {
+    Path file = Files.writeString(folder.resolve("run"), "");
+    Node node = node("api: {listen: 127.0.0.1:0, socket: " + file + "/sock}\n");
+
+    assertThatThrownBy(() -> ApiServer.start(node))
+        .isInstanceOf(ApiStartException.class)
+        .hasMessage(
+            "Could not create the socket %s/sock: a file already exists at %<s."
+                + " Move or remove it. To use another path, set api.socket.",
+            file);
+  }
+
+  @Test
   void saysThatThePortIsTaken() throws IOException {
     int port = server.port().orElseThrow();
     Node node = node("api: {listen: 127.0.0.1:%d, socket: }\n".formatted(port));

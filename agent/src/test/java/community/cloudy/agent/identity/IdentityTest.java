@@ -120,8 +120,10 @@ final class IdentityTest {
 
     assertThatThrownBy(() -> StateFolder.open(file.resolve("data")))
         .isInstanceOf(StateException.class)
-        .hasMessageStartingWith("Could not write to the state folder " + file + "/data: ")
-        .hasMessageEndingWith("name another folder with node.data.");
+        .hasMessage(
+            "Could not write to the state folder %s/data: a file already exists at %<s."
+                + " Move or remove it. To use another folder, set node.data.",
+            file);
   }
 
   @Test
