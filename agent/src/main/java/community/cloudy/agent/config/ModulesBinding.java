@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Binds the section {@code services}: a key a module, whose own keys the module's record names. */
 final class ModulesBinding {
@@ -41,7 +42,9 @@ final class ModulesBinding {
         .modules()
         .forEach(
             (id, module) -> {
-              if (services.has(id)) {
+              if (isSwitch(services.all().fields().get(id))) {
+                services.problem(id, "must be a map: write {enabled: true} or {enabled: false}");
+              } else if (services.has(id)) {
                 Yaml.Fields written = services.section(id).all();
                 module(written, module, problems)
                     .ifPresent(
@@ -63,6 +66,12 @@ final class ModulesBinding {
               }
             });
     return new ModulesConfig(plugins, settings, networks);
+  }
+
+  private static boolean isSwitch(Yaml.@Nullable Field module) {
+    return module != null
+        && module.value() instanceof Yaml.Scalar value
+        && value.text().matches("(?i)true|false|yes|no|on|off|enabled|disabled");
   }
 
   private static Plugins plugins(Section top) {

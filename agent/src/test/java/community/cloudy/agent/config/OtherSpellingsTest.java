@@ -136,6 +136,13 @@ final class OtherSpellingsTest {
         "node:;  name: \"attic;  data: /x | 2:9: not YAML: this quote is never closed.",
         "node:;  community: Valley: north | 2:20: not YAML: a value that contains a"
             + " colon and a space must be in quotes.",
+        "gossip:;  bind: [::]:7946 | 2:9: not YAML: an IPv6 address must be in quotes.",
+        "gossip:;  bind: [fd00::1]:7946 | 2:9: not YAML: an IPv6 address must be in quotes.",
+        "gossip:;  join:;  - [fd00::1]:7946 | 3:5: not YAML: an IPv6 address must be in quotes.",
+        "gossip:;profile: lan | 2:1: profile is not a known key here. Indent it, if it belongs"
+            + " below gossip.",
+        "services:;  syncthing: true | 2:14: services.syncthing must be a map: write"
+            + " {enabled: true} or {enabled: false}.",
         "node: {name: attic | 2:1: not YAML: a comma or a } is missing before this.",
         "node:;  data: ~/cloudy | 2:9: node.data must be an absolute path: ~ is not expanded here.",
       })

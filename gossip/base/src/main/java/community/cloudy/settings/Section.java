@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -24,6 +25,7 @@ public class Section {
   private final Problems problems;
   private final Reading reading;
   private final Set<String> known = new TreeSet<>();
+  private final Map<String, Section> children = new TreeMap<>();
 
   /** Is told what is read. */
   @FunctionalInterface
@@ -183,7 +185,9 @@ public class Section {
 
   /** Opens the map under {@code key}; nothing written means an empty one. */
   public Section section(String key) {
-    return new Section(name(key), fields(key), problems, reading);
+    Section child = new Section(name(key), fields(key), problems, reading);
+    children.put(key, child);
+    return child;
   }
 
   /** Opens the maps in the list under {@code key}. */
@@ -252,10 +256,18 @@ public class Section {
         .forEach(
             (key, field) -> {
               if (!known.contains(key)) {
-                problems.add(
-                    field.key(), Problem.sentence(name(key), Spelling.unknown(key, known)));
+                problems.add(field.key(), Problem.sentence(name(key), unknown(key)));
               }
             });
+  }
+
+  /** A key of a map that is written here has most likely lost its indentation. */
+  private String unknown(String key) {
+    return children.entrySet().stream()
+        .filter(child -> has(child.getKey()) && child.getValue().known.contains(key))
+        .findFirst()
+        .map(child -> Message.of("key-unknown-indent", child.getKey()).toString())
+        .orElseGet(() -> Spelling.unknown(key, known));
   }
 
   private <T> T result(String key, T value) {

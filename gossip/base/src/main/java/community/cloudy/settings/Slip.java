@@ -20,6 +20,8 @@ record Slip(int line, int column, String words) {
   private static final Pattern KEY_AND_VALUE =
       Pattern.compile("\\s*(?:- )?[A-Za-z_]\\w*(:)(?!//)\\S");
   private static final Pattern DASH_AND_VALUE = Pattern.compile("\\s*(-)\\S");
+  private static final Pattern BARE_IPV6 =
+      Pattern.compile("[^#]*?[\\s\\[,](\\[[\\p{XDigit}.]*+:[\\p{XDigit}:.]*+\\]:\\d)");
   private static final Pattern SECOND_COLON = Pattern.compile("[^:]*: .*: .*");
 
   /** Tells whether a text looks like a key and its value without a blank between them. */
@@ -33,7 +35,12 @@ record Slip(int line, int column, String words) {
     Optional<Mark> found = failure.getProblemMark();
     Optional<Mark> begun = failure.getContextMark();
     String problem = failure.getProblem();
-    if (problem.startsWith("mapping values are not allowed")) {
+    Optional<Slip> address =
+        found.flatMap(
+            mark -> in(lines, mark.getLine(), BARE_IPV6, "an IPv6 address must be in quotes"));
+    if (address.isPresent()) {
+      return address;
+    } else if (problem.startsWith("mapping values are not allowed")) {
       return found.map(mark -> colon(lines, mark));
     } else if (problem.startsWith("could not find expected ':'")) {
       return begun.map(mark -> key(lines, mark));

@@ -108,7 +108,9 @@ public final class YamlReader {
       case TOO_MANY -> Message.of("yaml-too-many-values", bounds.values()) + ".";
       case UNFOLDS -> "aliases expand to too much. Use fewer of them.";
       case TOO_DEEP -> "nested more than " + DEPTH + " levels deep.";
-      case KEY_NOT_SINGLE -> "a key must be a single value, not " + fault.what() + ".";
+      case KEY_NOT_SINGLE ->
+          "a key must be a single value, not %s. Put an IPv6 address in quotes."
+              .formatted(fault.what());
       case KEY_TWICE ->
           "key " + fault.what() + " is set twice, first at " + fault.first() + ". Keep one.";
     };
