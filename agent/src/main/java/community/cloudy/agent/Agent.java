@@ -311,7 +311,7 @@ final class Agent implements AutoCloseable {
     NameTracker name = parts.add(new NameTracker(state.path(), community, modules.agreements()));
     name.start(changes, !isFirst || config.node().name().isPresent());
     log.info(
-        "Started name={} version={} gossip={} encrypted={} key={}",
+        "Started name={} version={} gossip={} encrypted={} fingerprint={}",
         identity.name(),
         version,
         community.localMember().endpoint(),

@@ -308,8 +308,7 @@ final class DamagedStateIT {
     assertThat(cloudy("backup node " + where)).contains(names).contains("Saved attic");
     SafeFile.deleteTree(state);
 
-    assertThat(cloudy("restore " + where + " --data " + state))
-        .contains("This box is the node attic");
+    assertThat(cloudy("restore " + where + " --data " + state)).contains("Restored the node attic");
 
     names.forEach(this::restore);
     assertThat(cloudy("state check --config " + config)).contains(" 0 damaged");

@@ -113,6 +113,11 @@ public final class FakeCommunity implements Community {
   @Override
   public synchronized CompletableFuture<Integer> join(List<String> addresses, boolean ignore) {
     asked.add("join " + addresses + " " + ignore);
+    if (addresses.contains("stranger")) {
+      return CompletableFuture.failedFuture(
+          new SerfException(
+              SerfException.Code.UNREACHABLE, "Could not join: stranger: wrong gossip key"));
+    }
     return addresses.contains("nowhere")
         ? CompletableFuture.failedFuture(
             new SerfException(

@@ -429,8 +429,17 @@ final class ApiClient implements Api {
   private CliException unreachable(String reason) {
     return new CliException(
         Cloudy.UNREACHABLE,
-        ("Could not reach the agent at %s: %s. Is it running, and may you use"
-                + " its socket? Use --api for another address.")
-            .formatted(address.text(), reason));
+        "Could not reach the agent at %s: %s. %s Use --api for another address."
+            .formatted(address.text(), reason, remedy(reason)));
+  }
+
+  private String remedy(String reason) {
+    if (!address.isSocket()) {
+      return "Check that it runs there, and that no firewall blocks its port.";
+    } else if (reason.contains("Permission denied")) {
+      return "Run this with sudo, or add your user to the group cloudy.";
+    }
+    return "If it is stopped, start it with sudo systemctl start cloudy, or with cloudy agent if you"
+        + " run it without the package.";
   }
 }

@@ -16,6 +16,7 @@ import community.cloudy.services.spi.cli.RequestPath;
 import community.cloudy.services.spi.cli.Table;
 import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.settings.Size;
+import java.io.File;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -51,6 +52,7 @@ final class BackupCommand implements Runnable {
   private static final String PATH = "/v1/backups";
   private static final String AS_OF =
       "A day, such as tuesday, yesterday or 2026-12-01: uses the newest backup up to then.";
+  private static final String ID = "The backup's id, as shown by cloudy backup ls.";
   private static final String PLACE =
       "A path or a volume, as cloudy stack data shows it, or a folder in one (default: all host folders and external volumes).";
   private static final String SCHEDULES = "/v1/backup-schedules";
@@ -138,7 +140,7 @@ final class BackupCommand implements Runnable {
   }
 
   @Command(name = "show", description = "Shows what a backup holds.")
-  void show(@Parameters(paramLabel = "ID") String id) {
+  void show(@Parameters(paramLabel = "ID", description = ID) String id) {
     JsonNode saved = cloudy.client().get(path(id));
     Table table = cloudy.table(saved, "WHAT", "SIZE", "SHA-256");
     for (JsonNode file : saved.path("files")) {
@@ -177,7 +179,7 @@ final class BackupCommand implements Runnable {
       name = "export",
       description = "Writes a backup as one file that can be restored on any node.")
   void export(
-      @Parameters(paramLabel = "ID") String id,
+      @Parameters(paramLabel = "ID", description = ID) String id,
       @Parameters(
               paramLabel = "FILE",
               description = "A new file. It holds passwords: keep it safe.")
@@ -272,7 +274,7 @@ final class BackupCommand implements Runnable {
   @Command(
       name = "check",
       description = "Verifies a backup, or all of them, by reading it. Repairs what it can.")
-  void check(@Parameters(paramLabel = "ID", arity = "0..1") Optional<String> id) {
+  void check(@Parameters(paramLabel = "ID", arity = "0..1", description = ID) Optional<String> id) {
     id.ifPresentOrElse(this::checkOne, new BackupRecovery(cloudy)::checkAll);
   }
 
@@ -337,7 +339,7 @@ final class BackupCommand implements Runnable {
       name = "restore",
       description = "Restores a stack from a backup, after checking all of it.")
   void restore(
-      @Parameters(paramLabel = "ID") String id,
+      @Parameters(paramLabel = "ID", description = ID) String id,
       @Option(
               names = "--as",
               paramLabel = "STACK",
@@ -358,6 +360,13 @@ final class BackupCommand implements Runnable {
       @Option(names = "--take-over", description = HostingCommand.TAKE_OVER) boolean takeOver,
       @Option(names = "--allow", paramLabel = "EXCEPTION", description = AppCommand.ALLOW)
           @Nullable List<String> allow) {
+    if (SavedStack.stackOf(id).isEmpty() && new File(id).isFile()) {
+      throw new CliException(
+          Cloudy.WRONG_USE,
+          ("%s is a file, not a backup's id (see cloudy backup ls). To restore a node from it, run:"
+                  + " cloudy restore %<s")
+              .formatted(id));
+    }
     ObjectNode body = Json.object();
     if (overwrite && keep) {
       throw new CliException(
@@ -465,7 +474,7 @@ final class BackupCommand implements Runnable {
   }
 
   @Command(name = "rm", aliases = "remove", description = "Deletes a backup.")
-  void remove(@Parameters(paramLabel = "ID") String id) {
+  void remove(@Parameters(paramLabel = "ID", description = ID) String id) {
     cloudy.print(cloudy.client().delete(path(id)), "Deleted the backup " + id + ".");
   }
 

@@ -54,7 +54,7 @@ final class ModuleCommand implements Runnable {
                     .println(jar.path("file").asText() + ": " + jar.path("reason").asText()));
   }
 
-  @Command(name = "show", description = "Shows a module in detail.")
+  @Command(name = "show", aliases = "status", description = "Shows a module in detail, as JSON.")
   void show(@Mixin ModuleArgument module) {
     cloudy.printJson(cloudy.client().get(path(module)));
   }
@@ -82,13 +82,20 @@ final class ModuleCommand implements Runnable {
   }
 
   private void answer(JsonNode state) {
-    cloudy.print(
-        state,
-        "%s is %s: %s"
-            .formatted(
-                ModuleNames.name(state),
-                state.path("phase").asText(),
-                state.path("evidence").asText()));
+    cloudy.print(state, summary(state));
+  }
+
+  /** A module runs before its program answers, so the first check after a start often fails. */
+  static String summary(JsonNode state) {
+    String phase = state.path("phase").asText();
+    String evidence = state.path("evidence").asText();
+    String start = ModuleNames.name(state) + " is " + phase;
+    if (phase.equals("disabled")) {
+      return start + ".";
+    } else if (phase.equals("running") && state.path("health").asText().equals("failing")) {
+      return start + ", but not healthy yet (" + evidence + "). Check again with: cloudy module";
+    }
+    return start + ": " + evidence;
   }
 
   @Command(name = "start", description = "Starts a module that was stopped.")

@@ -14,6 +14,7 @@ import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -73,7 +74,7 @@ final class RestoreCommand implements Runnable {
   @Option(
       names = "--config",
       paramLabel = "FILE",
-      description = "The node's configuration folder (default: ${DEFAULT-VALUE}).",
+      description = "The node's main configuration file (default: ${DEFAULT-VALUE}).",
       defaultValue = "/etc/cloudy/cloudy.yaml")
   private Path config = Path.of("");
 
@@ -162,8 +163,11 @@ final class RestoreCommand implements Runnable {
       restore.aside().forEach(path -> answer.withArray("aside").add(path.toString()));
       cloudy.print(
           answer,
-          "This box is the node %s as of %s. What was here is in %s."
-                  .formatted(saved.node(), saved.made(), places(restore.aside()))
+          "Restored the node %s as of %s. The previous files are in %s."
+                  .formatted(
+                      saved.node(),
+                      saved.made().truncatedTo(ChronoUnit.SECONDS),
+                      places(restore.aside()))
               + " Start it: systemctl start cloudy."
               + (stolen.isPresent() ? "" : " Never start it while the old box runs."));
     } catch (IOException e) {

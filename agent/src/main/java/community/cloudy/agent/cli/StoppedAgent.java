@@ -29,7 +29,7 @@ final class StoppedAgent {
    */
   static ObjectNode look(ConfigFiles files, String why) {
     StoppedAgent look = new StoppedAgent();
-    look.add("agent", "failing", why, "See the other failing checks");
+    look.add("agent", "failing", why, "Correct any other failing check, and start the agent");
     look.unit();
     look.configuration(files);
     ObjectNode answer = Json.object();

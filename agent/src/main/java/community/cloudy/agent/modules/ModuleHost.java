@@ -39,6 +39,7 @@ import community.cloudy.services.spi.restore.OffSite;
 import community.cloudy.services.spi.workload.Times;
 import community.cloudy.services.spi.workload.WorkloadGroup;
 import community.cloudy.services.spi.workload.Workloads;
+import community.cloudy.settings.Spelling;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -433,11 +434,15 @@ public final class ModuleHost implements AutoCloseable {
 
   private HostedModule<?, ?> one(String id) {
     return Optional.<HostedModule<?, ?>>ofNullable(modules.get(id))
-        .orElseThrow(
-            () ->
-                new ServiceException(
-                    Code.NOT_FOUND,
-                    Message.of("module-not-found", id, String.join(", ", plugins().names()))));
+        .orElseThrow(() -> new ServiceException(Code.NOT_FOUND, notFound(id)));
+  }
+
+  private Message notFound(String typed) {
+    Plugins plugins = plugins();
+    return Spelling.nearest(typed, plugins.names())
+        .or(() -> Spelling.nearest(typed, plugins.modules().keySet()).map(plugins::name))
+        .map(near -> Message.of("module-not-found-near", typed, near))
+        .orElseGet(() -> Message.of("module-not-found", typed, String.join(", ", plugins.names())));
   }
 
   /** Returns how all are, by id. */

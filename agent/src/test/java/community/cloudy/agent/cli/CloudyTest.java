@@ -9,6 +9,7 @@ import community.cloudy.agent.community.Changes;
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.gossip.serf.MemberStatus;
+import community.cloudy.gossip.serf.host.Ports;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -162,7 +163,29 @@ final class CloudyTest {
   @Test
   void saysThatTheAgentCannotBeReached() {
     assertThat(cloudy("members", "--api", "unix:" + folder.resolve("none"))).isEqualTo(3);
-    assertThat(err.toString()).startsWith("Could not reach the agent at unix:").contains("--api");
+    assertThat(err.toString())
+        .startsWith("Could not reach the agent at unix:")
+        .contains("systemctl start cloudy", "cloudy agent", "--api");
+  }
+
+  @Test
+  void doesNotAdviseStartingTheLocalServiceForAnAgentThatIsCalledByTcp() {
+    assertThat(cloudy("members", "--api", "http://127.0.0.1:" + Ports.free())).isEqualTo(3);
+    assertThat(err.toString()).contains("Check that it runs there").doesNotContain("systemctl");
+  }
+
+  @Test
+  void saysHowToGetTheKeyOfANodeThatHasAnother() {
+    assertThat(cloudy("join", "stranger")).isEqualTo(1);
+    assertThat(err.toString()).contains("wrong gossip key", "cloudy invite");
+  }
+
+  @Test
+  void namesTheCommandThatRestoresANodeToWhoeverGivesAFileForABackupsId() throws IOException {
+    Path file = Files.writeString(folder.resolve("attic.tar.gz"), "");
+
+    assertThat(cloudy("backup", "restore", file.toString())).isEqualTo(2);
+    assertThat(err.toString()).contains("is a file", "cloudy restore " + file);
   }
 
   @ParameterizedTest

@@ -2,9 +2,11 @@ package community.cloudy.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.FakeServices;
 import community.cloudy.agent.api.ApiRig;
 import community.cloudy.gossip.discovery.ServiceSpec;
+import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A module from the command line to its drop-in file, against a real API. */
 @Timeout(60)
@@ -67,6 +71,30 @@ final class ModuleCommandsTest {
     while (!services.own().isEmpty()) {
       Thread.onSpinWait();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "running | ok | its API answers | sync is running: its API answers",
+        "running | failing | Connection refused | sync is running, but not healthy yet (Connection"
+            + " refused). Check again with: cloudy module",
+        "waiting | failing | no program | sync is waiting: no program",
+        "disabled | unknown | not enabled | sync is disabled."
+      })
+  void theSummaryTellsRunningFromHealthy(
+      String phase, String health, String evidence, String said) {
+    ObjectNode state = Json.object().put("name", "sync").put("phase", phase);
+
+    assertThat(ModuleCommand.summary(state.put("health", health).put("evidence", evidence)))
+        .isEqualTo(said);
+  }
+
+  @Test
+  void aMistypedModuleGetsOneSuggestion() {
+    assertThat(shell.run("module", "enable", "synthing")).isEqualTo(1);
+    assertThat(shell.err()).contains("There is no module synthing. Did you mean sync?");
   }
 
   @Test
@@ -148,7 +176,7 @@ final class ModuleCommandsTest {
 
   @Test
   void whatIsNotThereIsNamed() {
-    assertThat(shell.run("module", "show", "nothing")).isEqualTo(1);
-    assertThat(shell.err()).contains("There is no module nothing. There are:").contains("echo");
+    assertThat(shell.run("module", "show", "xyzzy")).isEqualTo(1);
+    assertThat(shell.err()).contains("There is no module xyzzy. There are:").contains("echo");
   }
 }

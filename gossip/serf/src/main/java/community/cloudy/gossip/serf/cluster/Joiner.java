@@ -169,7 +169,8 @@ final class Joiner {
               if (outcome.reached() > 0) {
                 round.reached();
               } else {
-                round.failed(target + ": " + String.join(", ", outcome.failures()));
+                String why = String.join(", ", outcome.failures());
+                round.failed(why.contains(" " + target + ": ") ? why : target + ": " + why);
               }
             });
     for (Endpoint endpoint : others) {

@@ -129,7 +129,7 @@ public final class Keyring {
         return version == 0 ? unpadded(out, plain) : plain;
       }
     }
-    throw new RefusedStreamException("no installed key decrypts the payload");
+    throw new RefusedStreamException("none of this node's keys decrypts the message");
   }
 
   /** Returns the length without the PKCS7 padding of version 0. */

@@ -63,7 +63,7 @@ class KeyringTest {
     Keyring rotated = ring(OTHER);
     assertThatThrownBy(() -> opened(rotated, sealed, AAD))
         .isInstanceOf(WireException.class)
-        .hasMessage("no installed key decrypts the payload");
+        .hasMessage("none of this node's keys decrypts the message");
     rotated.add(KEY);
     assertThat(opened(rotated, sealed, AAD)).isEqualTo(Vectors.b("hello").array());
     ring.add(OTHER);
