@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.base.Printable;
+import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.apps.AppException;
 import community.cloudy.containers.apps.AppFolder;
@@ -21,6 +22,7 @@ import community.cloudy.services.spi.cli.Table;
 import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -272,7 +274,8 @@ final class CatalogueCommand implements Runnable {
     } catch (AppException e) {
       throw new CliException(Cloudy.FAILED, String.valueOf(e.getMessage()));
     } catch (IOException e) {
-      throw new CliException(Cloudy.FAILED, "The command failed: " + e + ".");
+      String what = e instanceof FileSystemException file ? file.getFile() : "the file";
+      throw new CliException(Cloudy.FAILED, "Could not use " + what + ": " + FileTrouble.of(e));
     }
   }
 }

@@ -3,6 +3,7 @@ package community.cloudy.services.web.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import community.cloudy.base.Printable;
+import community.cloudy.containers.FileTrouble;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.PasswordSource;
 import community.cloudy.services.spi.cli.RequestPath;
@@ -201,7 +202,7 @@ public final class WebCommand implements Runnable {
               .put("file", file.toString()),
           "Wrote the certificate of " + chain.name() + " to " + file + ".");
     } catch (IOException e) {
-      throw new CliException(Terminal.FAILED, "Could not write " + file + ": " + e + ".");
+      throw new CliException(Terminal.FAILED, "Could not write " + file + ": " + FileTrouble.of(e));
     }
   }
 

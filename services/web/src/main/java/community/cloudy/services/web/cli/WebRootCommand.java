@@ -1,5 +1,6 @@
 package community.cloudy.services.web.cli;
 
+import community.cloudy.containers.FileTrouble;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.PasswordSource;
 import community.cloudy.services.spi.cli.Terminal;
@@ -96,7 +97,7 @@ final class WebRootCommand implements Runnable {
       throw new CliException(
           Terminal.FAILED, file + " already exists, and nodes may need it. Choose another file.");
     } catch (IOException e) {
-      throw new CliException(Terminal.FAILED, "Could not write the CA file: " + e + ".");
+      throw new CliException(Terminal.FAILED, "Could not write the CA file: " + FileTrouble.of(e));
     }
     print(root);
   }
