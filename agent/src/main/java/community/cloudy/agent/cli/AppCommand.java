@@ -26,6 +26,7 @@ import picocli.CommandLine.Spec;
     description = "Finds, installs, updates and removes apps.",
     synopsisSubcommandLabel = "COMMAND")
 final class AppCommand extends StackActions implements Runnable {
+  private static final String STACK_NAME = "The stack's name, as shown by cloudy apps.";
   private static final String PATH = "/v1/apps";
   static final String ALLOW =
       "Grants an exception from the policy in the same step. May be repeated.";
@@ -53,8 +54,16 @@ final class AppCommand extends StackActions implements Runnable {
               arity = "0..*",
               description = "Words to search for in names and descriptions.")
           @Nullable List<String> words,
-      @Option(names = "--category", paramLabel = "CATEGORY") Optional<String> category,
-      @Option(names = "--catalogue", paramLabel = "NAME") Optional<String> catalogue) {
+      @Option(
+              names = "--category",
+              paramLabel = "CATEGORY",
+              description = "Lists only the apps of this category.")
+          Optional<String> category,
+      @Option(
+              names = "--catalogue",
+              paramLabel = "NAME",
+              description = "Lists only the apps of this catalogue.")
+          Optional<String> catalogue) {
     RequestPath path = new RequestPath(PATH).with("lang", List.of(language()));
     if (words != null) {
       path.with("q", List.of(String.join(" ", words)));
@@ -94,14 +103,19 @@ final class AppCommand extends StackActions implements Runnable {
       name = "carry",
       description = "Copies an app and its images to a USB disk for offline installation.")
   void carry(
-      @Parameters(paramLabel = "APP") String id,
+      @Parameters(paramLabel = "APP", description = "The app's id, as shown by cloudy app ls.")
+          String id,
       @Option(
               names = "--to",
               required = true,
               paramLabel = "FOLDER",
               description = "Where the disk is mounted.")
           Path to,
-      @Option(names = "--catalogue", paramLabel = "NAME") Optional<String> catalogue) {
+      @Option(
+              names = "--catalogue",
+              paramLabel = "NAME",
+              description = "Takes the app from this catalogue.")
+          Optional<String> catalogue) {
     ObjectNode body = Json.object().put("to", to.toAbsolutePath().toString());
     catalogue.ifPresent(name -> body.put("catalogue", name));
     JsonNode job =
@@ -115,8 +129,13 @@ final class AppCommand extends StackActions implements Runnable {
 
   @Command(name = "show", description = "Shows an app, its settings and the privileges it needs.")
   void show(
-      @Parameters(paramLabel = "APP") String id,
-      @Option(names = "--catalogue", paramLabel = "NAME") Optional<String> catalogue) {
+      @Parameters(paramLabel = "APP", description = "The app's id, as shown by cloudy app ls.")
+          String id,
+      @Option(
+              names = "--catalogue",
+              paramLabel = "NAME",
+              description = "Takes the app from this catalogue.")
+          Optional<String> catalogue) {
     RequestPath path = new RequestPath(PATH).at(id).with("lang", List.of(language()));
     catalogue.ifPresent(name -> path.with("catalogue", List.of(name)));
     JsonNode app = cloudy.client().get(path.toString());
@@ -156,8 +175,13 @@ final class AppCommand extends StackActions implements Runnable {
       name = "install",
       description = "Installs an app as a stack; fields that are not set get their defaults.")
   void install(
-      @Parameters(paramLabel = "APP") String id,
-      @Option(names = "--catalogue", paramLabel = "NAME") Optional<String> catalogue,
+      @Parameters(paramLabel = "APP", description = "The app's id, as shown by cloudy app ls.")
+          String id,
+      @Option(
+              names = "--catalogue",
+              paramLabel = "NAME",
+              description = "Takes the app from this catalogue.")
+          Optional<String> catalogue,
       @Option(names = "--name", paramLabel = "STACK", description = "The stack's name.")
           Optional<String> name,
       @Option(
@@ -198,7 +222,7 @@ final class AppCommand extends StackActions implements Runnable {
   @Command(
       name = "open-port",
       description = "Reopens an app's port after by-door. The port of a private site stays closed.")
-  void openPort(@Parameters(paramLabel = "STACK") String stack) {
+  void openPort(@Parameters(paramLabel = "STACK", description = STACK_NAME) String stack) {
     JsonNode begun =
         cloudy.client().delete(new RequestPath(StackCommand.PATH).at(stack) + "/by-door");
     cloudy.print(
@@ -209,7 +233,7 @@ final class AppCommand extends StackActions implements Runnable {
   @Command(
       name = "by-door",
       description = "Closes an app's port, allowing access only through the reverse proxy.")
-  void byDoor(@Parameters(paramLabel = "STACK") String stack) {
+  void byDoor(@Parameters(paramLabel = "STACK", description = STACK_NAME) String stack) {
     JsonNode begun =
         cloudy
             .client()
@@ -224,7 +248,7 @@ final class AppCommand extends StackActions implements Runnable {
       description =
           "Updates an installed app and keeps its settings. Rolls back if it does not become healthy.")
   void update(
-      @Parameters(paramLabel = "STACK") String stack,
+      @Parameters(paramLabel = "STACK", description = STACK_NAME) String stack,
       @Mixin FieldOptions values,
       @Option(names = "--no-backup", description = "Skips the backup before the change.")
           boolean noBackup,
@@ -257,7 +281,7 @@ final class AppCommand extends StackActions implements Runnable {
 
   @Command(name = "settings", description = "Shows an installed app's settings, or changes them.")
   void settings(
-      @Parameters(paramLabel = "STACK") String stack,
+      @Parameters(paramLabel = "STACK", description = STACK_NAME) String stack,
       @Mixin FieldOptions values,
       @Option(names = "--no-backup", description = "Skips the backup before the change.")
           boolean noBackup,
@@ -284,7 +308,7 @@ final class AppCommand extends StackActions implements Runnable {
 
   @Command(name = "login", description = "Shows an installed app's user name and password.")
   void login(
-      @Parameters(paramLabel = "STACK") String stack,
+      @Parameters(paramLabel = "STACK", description = STACK_NAME) String stack,
       @Option(names = "--all", description = "Shows all of its secrets; for admins.") boolean all) {
     JsonNode answer =
         cloudy
@@ -302,8 +326,13 @@ final class AppCommand extends StackActions implements Runnable {
 
   @Command(name = "action", description = "Lists an installed app's actions, or runs one.")
   void action(
-      @Parameters(index = "0", paramLabel = "STACK") String stack,
-      @Parameters(index = "1", paramLabel = "ACTION", arity = "0..1") Optional<String> action,
+      @Parameters(index = "0", paramLabel = "STACK", description = STACK_NAME) String stack,
+      @Parameters(
+              index = "1",
+              paramLabel = "ACTION",
+              arity = "0..1",
+              description = "The action to run.")
+          Optional<String> action,
       @Mixin FieldOptions values) {
     if (action.isPresent()) {
       ObjectNode body = Json.object();
@@ -326,7 +355,7 @@ final class AppCommand extends StackActions implements Runnable {
   }
 
   @Command(name = "open", description = "Opens an app to visitors once you have created its admin.")
-  void open(@Parameters(paramLabel = "STACK") String stack) {
+  void open(@Parameters(paramLabel = "STACK", description = STACK_NAME) String stack) {
     JsonNode begun = cloudy.client().post(installed(stack, "open").toString(), Json.object());
     cloudy.print(new FollowedJob(cloudy).await(begun), stack + " is now open to visitors.");
   }

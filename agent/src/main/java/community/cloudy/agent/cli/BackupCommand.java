@@ -49,6 +49,7 @@ import picocli.CommandLine.Spec;
     description = "Backs up and restores stacks with their data, and the node itself.",
     synopsisSubcommandLabel = "COMMAND")
 final class BackupCommand implements Runnable {
+  private static final String STACK_NAME = "The stack's name, as shown by cloudy apps.";
   private static final String PATH = "/v1/backups";
   private static final String AS_OF =
       "A day, such as tuesday, yesterday or 2026-12-01: uses the newest backup up to then.";
@@ -83,7 +84,11 @@ final class BackupCommand implements Runnable {
             + " newest backup; photos:/2026 lists one folder."
       })
   void list(
-      @Parameters(paramLabel = "STACK[:PATH]", arity = "0..1") Optional<String> what,
+      @Parameters(
+              paramLabel = "STACK[:PATH]",
+              arity = "0..1",
+              description = "A stack, or a folder in its backup (default: all stacks).")
+          Optional<String> what,
       @Option(names = "--as-of", paramLabel = "WHEN", description = AS_OF) Optional<String> asOf,
       @Option(
               names = "--find",
@@ -198,7 +203,10 @@ final class BackupCommand implements Runnable {
             + " have it, photos:/VOLUME/2026/roof.jpg."
       })
   void get(
-      @Parameters(paramLabel = "STACK:PATH") String what,
+      @Parameters(
+              paramLabel = "STACK:PATH",
+              description = "A stack and a path in its data, such as photos:/2026/roof.jpg.")
+          String what,
       @Option(names = "--as-of", paramLabel = "WHEN", description = AS_OF) Optional<String> asOf,
       @Option(
               names = "--to",
@@ -227,14 +235,20 @@ final class BackupCommand implements Runnable {
         "Nothing is overwritten: if the name exists, it is restored as NAME-restored."
       })
   void putBack(
-      @Parameters(paramLabel = "STACK:PATH") String what,
+      @Parameters(
+              paramLabel = "STACK:PATH",
+              description = "A stack and a path in its data, such as photos:/2026/roof.jpg.")
+          String what,
       @Option(names = "--as-of", paramLabel = "WHEN", description = AS_OF) Optional<String> asOf) {
     new BackupFiles(cloudy).putBack(SavedPath.read(what), asOf);
   }
 
   @Command(name = "versions", description = "Lists a file's versions in the backups, newest first.")
   void versions(
-      @Parameters(paramLabel = "STACK:PATH") String what,
+      @Parameters(
+              paramLabel = "STACK:PATH",
+              description = "A stack and a path in its data, such as photos:/2026/roof.jpg.")
+          String what,
       @Option(names = "--as-of", paramLabel = "WHEN", description = AS_OF) Optional<String> asOf) {
     new BackupFiles(cloudy).versions(SavedPath.read(what), asOf);
   }
@@ -286,7 +300,7 @@ final class BackupCommand implements Runnable {
   }
 
   @Command(name = "create", description = "Backs up a stack, with some downtime.")
-  void create(@Parameters(paramLabel = "STACK") String stack) {
+  void create(@Parameters(paramLabel = "STACK", description = STACK_NAME) String stack) {
     JsonNode answer = cloudy.client().post(PATH, Json.object().put("stack", stack));
     JsonNode job = new FollowedJob(cloudy).await(answer);
     cloudy.print(job, "Saved as " + job.path("result").path("id").asText() + ".");
@@ -304,7 +318,7 @@ final class BackupCommand implements Runnable {
       name = "include",
       description = "Includes excluded data in backups again (default: all of it).")
   void include(
-      @Parameters(paramLabel = "STACK") String stack,
+      @Parameters(paramLabel = "STACK", description = STACK_NAME) String stack,
       @Parameters(paramLabel = "PLACE", arity = "0..1", description = PLACE)
           Optional<String> place) {
     choosePlaces(stack, place, Json.object().put("off", false));
@@ -314,7 +328,7 @@ final class BackupCommand implements Runnable {
       name = "exclude",
       description = "Leaves a stack's volume, host folder or subfolder out of its backups.")
   void exclude(
-      @Parameters(paramLabel = "STACK") String stack,
+      @Parameters(paramLabel = "STACK", description = STACK_NAME) String stack,
       @Parameters(paramLabel = "PLACE", arity = "0..1", description = PLACE) Optional<String> place,
       @Option(
               names = "--caches",
@@ -513,7 +527,8 @@ final class BackupCommand implements Runnable {
         "Stacks with data are backed up every night automatically, unless you turn that off."
       })
   void schedule(
-      @Parameters(paramLabel = "STACK", arity = "0..1") Optional<String> stack,
+      @Parameters(paramLabel = "STACK", arity = "0..1", description = STACK_NAME)
+          Optional<String> stack,
       @Option(names = "--all", description = "All stacks whose schedule is still undecided.")
           boolean all,
       @Option(
@@ -526,9 +541,21 @@ final class BackupCommand implements Runnable {
               paramLabel = "DAY",
               description = "Day of a weekly backup, such as sunday.")
           Optional<String> day,
-      @Option(names = "--daily", paramLabel = "N") Optional<Integer> daily,
-      @Option(names = "--weekly", paramLabel = "N") Optional<Integer> weekly,
-      @Option(names = "--monthly", paramLabel = "N") Optional<Integer> monthly) {
+      @Option(
+              names = "--daily",
+              paramLabel = "N",
+              description = "The number of daily backups to keep.")
+          Optional<Integer> daily,
+      @Option(
+              names = "--weekly",
+              paramLabel = "N",
+              description = "The number of weekly backups to keep.")
+          Optional<Integer> weekly,
+      @Option(
+              names = "--monthly",
+              paramLabel = "N",
+              description = "The number of monthly backups to keep.")
+          Optional<Integer> monthly) {
     if (at.isEmpty()) {
       if (day.isPresent() || daily.isPresent() || weekly.isPresent() || monthly.isPresent()) {
         throw new ParameterException(spec.commandLine(), "Specify a time too, such as --at 03:30");
@@ -581,7 +608,8 @@ final class BackupCommand implements Runnable {
       name = "unschedule",
       description = "Turns off a stack's scheduled backups, and keeps existing ones.")
   void unschedule(
-      @Parameters(paramLabel = "STACK", arity = "0..1") Optional<String> stack,
+      @Parameters(paramLabel = "STACK", arity = "0..1", description = STACK_NAME)
+          Optional<String> stack,
       @Option(names = "--all", description = "All stacks whose schedule is still undecided.")
           boolean all) {
     if (all) {

@@ -80,7 +80,7 @@ final class CatalogueCommand implements Runnable {
   }
 
   @Command(name = "show", description = "Shows a catalogue and any apps skipped on import.")
-  void show(@Parameters(paramLabel = "NAME") String name) {
+  void show(@Parameters(paramLabel = "NAME", description = "The catalogue's name.") String name) {
     JsonNode one = cloudy.client().get(new RequestPath(PATH).at(name).toString());
     cloudy.say(
         "%s: %s apps, from %s"
@@ -122,7 +122,8 @@ final class CatalogueCommand implements Runnable {
   }
 
   @Command(name = "refresh", description = "Checks for a newer version of a catalogue.")
-  void refresh(@Parameters(paramLabel = "NAME") String name) {
+  void refresh(
+      @Parameters(paramLabel = "NAME", description = "The catalogue's name.") String name) {
     String path = new RequestPath(PATH).at(name) + "/refresh";
     taken(new FollowedJob(cloudy).await(cloudy.client().post(path, Json.object())));
   }
@@ -151,13 +152,13 @@ final class CatalogueCommand implements Runnable {
       name = "rm",
       aliases = "remove",
       description = "Removes a catalogue and keeps the apps installed from it.")
-  void remove(@Parameters(paramLabel = "NAME") String name) {
+  void remove(@Parameters(paramLabel = "NAME", description = "The catalogue's name.") String name) {
     JsonNode answer = cloudy.client().delete(new RequestPath(PATH).at(name).toString());
     cloudy.print(answer, "Removed the catalogue " + name + ".");
   }
 
   @Command(name = "check", description = "Validates the app in a folder.")
-  void check(@Parameters(paramLabel = "FOLDER") Path folder) {
+  void check(@Parameters(paramLabel = "FOLDER", description = "The app's folder.") Path folder) {
     App app = local(() -> AppFolder.read(folder).app());
     cloudy.print(
         Json.object().put("id", app.id().toString()).put("version", app.version()),
@@ -169,7 +170,9 @@ final class CatalogueCommand implements Runnable {
       description =
           "Converts a Compose file, a legacy Cloudy template or a store's app folder to an app.")
   void importTemplate(
-      @Parameters(paramLabel = "FILE") Path file, @Parameters(paramLabel = "FOLDER") Path folder) {
+      @Parameters(paramLabel = "FILE", description = "The file or folder to convert.") Path file,
+      @Parameters(paramLabel = "FOLDER", description = "The folder to write the app into.")
+          Path folder) {
     Imported imported = local(() -> StoreReading.one(file));
     local(
         () -> {
@@ -191,7 +194,8 @@ final class CatalogueCommand implements Runnable {
       name = "outdated",
       description = "Lists newer image tags for the bundled apps, or for the apps in some folders.")
   void outdated(
-      @Parameters(paramLabel = "FOLDER", arity = "0..*") @Nullable List<Path> folders,
+      @Parameters(paramLabel = "FOLDER", arity = "0..*", description = "An app's folder.")
+          @Nullable List<Path> folders,
       @Option(
               names = "--registry",
               paramLabel = "URL",
@@ -230,16 +234,27 @@ final class CatalogueCommand implements Runnable {
   }
 
   @Command(name = "key", description = "Generates a signing key and prints its public key.")
-  void key(@Parameters(paramLabel = "FILE") Path file) {
+  void key(
+      @Parameters(paramLabel = "FILE", description = "A new file for the private key.") Path file) {
     String key = local(() -> SigningKey.create(file));
     cloudy.print(Json.object().put("public_key", key), key);
   }
 
   @Command(name = "sign", description = "Indexes and signs the apps in a folder.")
   void sign(
-      @Parameters(paramLabel = "FOLDER") Path folder,
-      @Option(names = "--key", paramLabel = "FILE", required = true) Path key,
-      @Option(names = "--name", paramLabel = "NAME", required = true) String name,
+      @Parameters(paramLabel = "FOLDER", description = "The catalogue's folder.") Path folder,
+      @Option(
+              names = "--key",
+              paramLabel = "FILE",
+              required = true,
+              description = "The private key, as made by cloudy catalogue key.")
+          Path key,
+      @Option(
+              names = "--name",
+              paramLabel = "NAME",
+              required = true,
+              description = "The catalogue's name.")
+          String name,
       @Option(
               names = "--version",
               paramLabel = "NUMBER",

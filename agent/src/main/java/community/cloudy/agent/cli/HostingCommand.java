@@ -24,6 +24,7 @@ import picocli.CommandLine.Parameters;
 /** Hosting for members without a box: the owner's commands, and the tenant's. */
 @Command(name = "hosting", description = "Hosts apps for members without a box, or finds a host.")
 final class HostingCommand implements Runnable {
+  private static final String TENANT = "The tenant's user name.";
   private static final String PATH = "/v1/hosting";
   static final String TAKE_OVER =
       "Runs a tenant's app as the node's own, without a tenant's limits. Only for admins.";
@@ -207,19 +208,19 @@ final class HostingCommand implements Runnable {
 
   @Command(name = "suspend", description = "Stops a tenant's apps at once; their data stay.")
   void suspend(
-      @Parameters(paramLabel = "LOGIN") String login,
+      @Parameters(paramLabel = "LOGIN", description = TENANT) String login,
       @Option(names = "--note", paramLabel = "TEXT", description = NOTE) Optional<String> note) {
     change(login, Json.object().put("suspended", true).put("note", note.orElse("")));
   }
 
   @Command(name = "resume", description = "Lets a suspended or removed tenant run apps again.")
-  void resume(@Parameters(paramLabel = "LOGIN") String login) {
+  void resume(@Parameters(paramLabel = "LOGIN", description = TENANT) String login) {
     change(login, Json.object().put("suspended", false));
   }
 
   @Command(name = "notice", description = "Tells a tenant on which day hosting ends.")
   void notice(
-      @Parameters(paramLabel = "LOGIN") String login,
+      @Parameters(paramLabel = "LOGIN", description = TENANT) String login,
       @Parameters(
               paramLabel = "DAY",
               description = "Such as 2027-03-31; none withdraws the notice.")
@@ -231,14 +232,15 @@ final class HostingCommand implements Runnable {
   @Command(
       name = "quota",
       description = "Changes one tenant's quota. Suspend them to enlarge their disk.")
-  void quota(@Parameters(paramLabel = "LOGIN") String login, @Mixin Share share) {
+  void quota(
+      @Parameters(paramLabel = "LOGIN", description = TENANT) String login, @Mixin Share share) {
     change(login, Json.object().set("quota", share.json()));
   }
 
   @Command(
       name = "remove",
       description = "Deletes a tenant's apps, backups and disk, from the day of their notice.")
-  void remove(@Parameters(paramLabel = "LOGIN") String login) {
+  void remove(@Parameters(paramLabel = "LOGIN", description = TENANT) String login) {
     new FollowedJob(cloudy).await(cloudy.client().delete(tenant(login)));
     run();
   }
@@ -247,7 +249,7 @@ final class HostingCommand implements Runnable {
       name = "hand-over",
       description = "Gives a tenant's apps, backups and quota to another account.")
   void handOver(
-      @Parameters(paramLabel = "LOGIN") String login,
+      @Parameters(paramLabel = "LOGIN", description = TENANT) String login,
       @Parameters(paramLabel = "TO", description = "The other account's login.") String to) {
     new FollowedJob(cloudy)
         .await(cloudy.client().post(tenant(login) + "/hand-over", Json.object().put("to", to)));
@@ -270,8 +272,9 @@ final class HostingCommand implements Runnable {
       description =
           "Saves one app from the off-site backup of a box that is gone, for import elsewhere. Needs root, Docker and that box's recovery sheet.")
   void recover(
-      @Parameters(paramLabel = "STACK") String stack,
-      @Parameters(paramLabel = "FILE") Path file,
+      @Parameters(paramLabel = "STACK", description = "The name that the app had on that box.")
+          String stack,
+      @Parameters(paramLabel = "FILE", description = "A new file for the app.") Path file,
       @Mixin OffSiteExport source) {
     source.save(cloudy, stack, file);
   }
@@ -287,7 +290,9 @@ final class HostingCommand implements Runnable {
 
   @Command(name = "download", description = "Saves an app with its data and passwords in a file.")
   void download(
-      @Parameters(paramLabel = "STACK") String stack, @Parameters(paramLabel = "FILE") Path file) {
+      @Parameters(paramLabel = "STACK", description = "The stack's name, as shown by cloudy apps.")
+          String stack,
+      @Parameters(paramLabel = "FILE", description = "A new file for the app.") Path file) {
     new StackTransfer(cloudy).download(stack, file);
     cloudy.print(Json.object().put("file", file.toString()), "Saved in " + file + ".");
   }
@@ -296,7 +301,7 @@ final class HostingCommand implements Runnable {
       name = "import",
       description = "Runs a downloaded app here: at another host, or on your own box.")
   void bring(
-      @Parameters(paramLabel = "FILE") Path file,
+      @Parameters(paramLabel = "FILE", description = "The file that was downloaded.") Path file,
       @Parameters(paramLabel = "NAME", description = NAME) String name,
       @Option(names = "--take-over", description = TAKE_OVER) boolean takeOver,
       @Mixin Answers answers) {
@@ -311,7 +316,8 @@ final class HostingCommand implements Runnable {
       name = "move",
       description = "Stops an app here, and moves it to another node with its data.")
   void move(
-      @Parameters(paramLabel = "STACK") String stack,
+      @Parameters(paramLabel = "STACK", description = "The stack's name, as shown by cloudy apps.")
+          String stack,
       @Option(
               names = "--to",
               required = true,

@@ -16,6 +16,7 @@ import picocli.CommandLine.Parameters;
 
 /** The subcommands that {@code app} and {@code stack} both have: an installed app is a stack. */
 abstract class StackActions {
+  private static final String STACK_NAME = "The stack's name, as shown by cloudy apps.";
   // Stands for the end of a sentence, which is only known when the job is over.
   static final String DOWN = "\0";
 
@@ -26,7 +27,7 @@ abstract class StackActions {
   }
 
   @Command(name = "restart", description = "Stops and starts the containers of an app or stack.")
-  void restart(@Parameters(paramLabel = "NAME") String name) {
+  void restart(@Parameters(paramLabel = "NAME", description = STACK_NAME) String name) {
     act(name, "restart", "The stack %s was restarted, and is up.");
   }
 
@@ -35,7 +36,7 @@ abstract class StackActions {
       aliases = {"remove", "uninstall"},
       description = "Removes an app or stack; its volumes and its folder are kept.")
   void remove(
-      @Parameters(paramLabel = "NAME") String name,
+      @Parameters(paramLabel = "NAME", description = STACK_NAME) String name,
       @Option(names = "--data", description = "Deletes its volumes and its folder, too.")
           boolean data,
       @Option(names = "--no-backup", description = "Deletes them without a final backup.")
@@ -51,7 +52,7 @@ abstract class StackActions {
         "Those of a private one are closed to the network, unless you open them here."
       })
   void ports(
-      @Parameters(paramLabel = "NAME") String name,
+      @Parameters(paramLabel = "NAME", description = STACK_NAME) String name,
       @Option(
               names = "--open",
               paramLabel = "PORT",
@@ -86,7 +87,7 @@ abstract class StackActions {
 
   @Command(name = "logs", description = "Shows the logs of an app or stack.")
   void logs(
-      @Parameters(paramLabel = "NAME") String name,
+      @Parameters(paramLabel = "NAME", description = STACK_NAME) String name,
       @Option(names = "--service", paramLabel = "SERVICE", description = "Shows only this service.")
           List<String> services,
       @Option(

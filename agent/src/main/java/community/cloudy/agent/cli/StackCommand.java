@@ -29,6 +29,7 @@ import picocli.CommandLine.Spec;
     description = "Manages stacks: Compose projects on this node.",
     synopsisSubcommandLabel = "COMMAND")
 final class StackCommand extends StackActions implements Runnable {
+  private static final String STACK_NAME = "The stack's name, as shown by cloudy apps.";
   static final String PATH = "/v1/stacks";
   private static final String NO_BACKUP = "Skips the backup before the change.";
   private static final String SWARM = "Runs it on all nodes of the Swarm that this one manages.";
@@ -82,7 +83,7 @@ final class StackCommand extends StackActions implements Runnable {
   }
 
   @Command(name = "show", description = "Shows the services of a stack.")
-  void show(@Parameters(paramLabel = "NAME") String name) {
+  void show(@Parameters(paramLabel = "NAME", description = STACK_NAME) String name) {
     JsonNode stack = cloudy.client().get(path(name));
     boolean swarm = stack.path("swarm").asBoolean();
     Table table =
@@ -219,7 +220,7 @@ final class StackCommand extends StackActions implements Runnable {
 
   @Command(name = "up", description = "Starts a stack and keeps it running.")
   void up(
-      @Parameters(paramLabel = "NAME") String name,
+      @Parameters(paramLabel = "NAME", description = STACK_NAME) String name,
       @Option(
               names = "--without-disk",
               description =
@@ -238,14 +239,14 @@ final class StackCommand extends StackActions implements Runnable {
   @Command(
       name = "down",
       description = "Stops a stack until you start it again, and keeps its data.")
-  void down(@Parameters(paramLabel = "NAME") String name) {
+  void down(@Parameters(paramLabel = "NAME", description = STACK_NAME) String name) {
     act(name, "down", "The stack %s is down.");
   }
 
   @Command(
       name = "start-empty",
       description = "Starts a stack whose volumes are gone, without their data.")
-  void startEmpty(@Parameters(paramLabel = "NAME") String name) {
+  void startEmpty(@Parameters(paramLabel = "NAME", description = STACK_NAME) String name) {
     act(name, "start-empty", "The stack %s is up.");
   }
 
@@ -253,7 +254,7 @@ final class StackCommand extends StackActions implements Runnable {
       name = "disposable",
       description = "Confirms that the data found inside a stack's containers may be lost.")
   void disposable(
-      @Parameters(paramLabel = "NAME") String name,
+      @Parameters(paramLabel = "NAME", description = STACK_NAME) String name,
       @Option(names = "--undo", description = "Protects such data again.") boolean undo) {
     JsonNode answer =
         cloudy.client().post(path(name) + "/disposable", Json.object().put("undo", undo));
@@ -269,7 +270,7 @@ final class StackCommand extends StackActions implements Runnable {
       name = "move",
       description = "Moves a stack to another node, or its volumes to another disk.")
   void move(
-      @Parameters(paramLabel = "NAME") String name,
+      @Parameters(paramLabel = "NAME", description = STACK_NAME) String name,
       @Option(
               names = "--to",
               required = true,
@@ -293,13 +294,13 @@ final class StackCommand extends StackActions implements Runnable {
   }
 
   @Command(name = "pull", description = "Pulls a stack's images again.")
-  void pull(@Parameters(paramLabel = "NAME") String name) {
+  void pull(@Parameters(paramLabel = "NAME", description = STACK_NAME) String name) {
     act(name, "pull", "Pulled the images of %s. Run cloudy stack up to use them.");
   }
 
   @Command(name = "apply", description = "Applies manual edits in a stack's folder.")
   void apply(
-      @Parameters(paramLabel = "NAME") String name,
+      @Parameters(paramLabel = "NAME", description = STACK_NAME) String name,
       @Option(
               names = {"-f", "--file"},
               paramLabel = "FILE",
@@ -320,8 +321,11 @@ final class StackCommand extends StackActions implements Runnable {
 
   @Command(name = "rollback", description = "Rolls a stack back to an earlier version.")
   void rollback(
-      @Parameters(paramLabel = "NAME") String name,
-      @Parameters(paramLabel = "VERSION") int version,
+      @Parameters(paramLabel = "NAME", description = STACK_NAME) String name,
+      @Parameters(
+              paramLabel = "VERSION",
+              description = "The version, as shown by cloudy stack versions.")
+          int version,
       @Option(names = "--no-backup", description = NO_BACKUP) boolean noBackup) {
     ObjectNode body = Json.object().put("version", version).put("backup", !noBackup);
     JsonNode answer = cloudy.client().post(path(name) + "/rollback", body);
@@ -339,7 +343,7 @@ final class StackCommand extends StackActions implements Runnable {
   @Command(
       name = "data",
       description = "Shows where a stack's data are stored, and which are backed up.")
-  void data(@Parameters(paramLabel = "NAME") String name) {
+  void data(@Parameters(paramLabel = "NAME", description = STACK_NAME) String name) {
     JsonNode answer = cloudy.client().get(path(name) + "/data");
     Table table = cloudy.table(answer, "PLACE", "SIZE", "BACKUPS");
     for (JsonNode place : answer.path("data")) {
@@ -352,7 +356,7 @@ final class StackCommand extends StackActions implements Runnable {
   }
 
   @Command(name = "versions", description = "Lists the versions of a stack.")
-  void versions(@Parameters(paramLabel = "NAME") String name) {
+  void versions(@Parameters(paramLabel = "NAME", description = STACK_NAME) String name) {
     JsonNode answer = cloudy.client().get(path(name) + "/versions");
     cloudy
         .table(answer, "VERSION", "AT", "BY", "OUTCOME")
@@ -362,7 +366,7 @@ final class StackCommand extends StackActions implements Runnable {
 
   @Command(name = "adopt", description = "Adopts a stack created outside Cloudy.")
   void adopt(
-      @Parameters(paramLabel = "NAME") String name,
+      @Parameters(paramLabel = "NAME", description = STACK_NAME) String name,
       @Option(
               names = "--anyway",
               description = "Adopts it even if applying its files would change what runs.")
@@ -376,7 +380,7 @@ final class StackCommand extends StackActions implements Runnable {
   }
 
   @Command(name = "exceptions", description = "Lists a stack's policy exceptions.")
-  void exceptions(@Parameters(paramLabel = "NAME") String name) {
+  void exceptions(@Parameters(paramLabel = "NAME", description = STACK_NAME) String name) {
     printExceptions(cloudy.client().get(path(name) + "/exceptions"));
   }
 
@@ -384,16 +388,22 @@ final class StackCommand extends StackActions implements Runnable {
       name = "grant",
       description = "Grants a stack a policy exception, such as device:/dev/ttyUSB0.")
   void grant(
-      @Parameters(paramLabel = "NAME") String name,
-      @Parameters(paramLabel = "EXCEPTION") String exception) {
+      @Parameters(paramLabel = "NAME", description = STACK_NAME) String name,
+      @Parameters(
+              paramLabel = "EXCEPTION",
+              description = "The policy exception, such as device:/dev/ttyUSB0.")
+          String exception) {
     ObjectNode body = Json.object().put("exception", exception);
     printExceptions(cloudy.client().post(path(name) + "/exceptions", body));
   }
 
   @Command(name = "revoke", description = "Revokes an exception.")
   void revoke(
-      @Parameters(paramLabel = "NAME") String name,
-      @Parameters(paramLabel = "EXCEPTION") String exception) {
+      @Parameters(paramLabel = "NAME", description = STACK_NAME) String name,
+      @Parameters(
+              paramLabel = "EXCEPTION",
+              description = "The policy exception, such as device:/dev/ttyUSB0.")
+          String exception) {
     RequestPath path =
         new RequestPath(path(name) + "/exceptions").with("exception", List.of(exception));
     printExceptions(cloudy.client().delete(path.toString()));

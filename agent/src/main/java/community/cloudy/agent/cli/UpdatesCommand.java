@@ -73,7 +73,11 @@ final class UpdatesCommand implements Runnable {
 
   @Command(name = "set", description = "Sets a stack's update policy.")
   void set(
-      @Parameters(index = "0", paramLabel = "STACK") String stack,
+      @Parameters(
+              index = "0",
+              paramLabel = "STACK",
+              description = "The stack's name, as shown by cloudy apps.")
+          String stack,
       @Parameters(
               index = "1",
               paramLabel = "ask|tried|now",

@@ -34,6 +34,13 @@ final class UsageTest {
   }
 
   @Test
+  void everyArgumentAndOptionIsDescribed() {
+    assertThat(below(cloudy).flatMap(it -> it.getCommandSpec().args().stream()))
+        .filteredOn(it -> !it.hidden() && String.join("", it.description()).isBlank())
+        .isEmpty();
+  }
+
+  @Test
   void aCommandsHelpHasAnExampleAndKeepsGlobalOptionsApart() {
     assertThat(said("config check --help"))
         .startsWith("0 Usage: cloudy config check [--for-restart]")

@@ -56,7 +56,8 @@ final class RelayCommand implements Runnable {
   @Command(
       name = "refuse",
       description = "Rejects a request, or stops relaying a name and closes its connections.")
-  void refuse(@Parameters(paramLabel = "NAME") String name) {
+  void refuse(
+      @Parameters(paramLabel = "NAME", description = "The relayed domain name.") String name) {
     cloudy.print(
         cloudy.client().delete(new RequestPath(PATH).at(name).toString()),
         name + " is not relayed.");

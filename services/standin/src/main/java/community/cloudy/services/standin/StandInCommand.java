@@ -153,8 +153,10 @@ final class StandInCommand implements Runnable {
 
   @Command(name = "ask", description = "Asks a neighbour to be the standby node for an app.")
   void ask(
-      @Parameters(paramLabel = "STACK") String app,
-      @Parameters(paramLabel = "NODE") String neighbour,
+      @Parameters(paramLabel = "STACK", description = "The stack's name, as shown by cloudy apps.")
+          String app,
+      @Parameters(paramLabel = "NODE", description = "The node's name, as shown by cloudy members.")
+          String neighbour,
       @Option(
               names = "--silence",
               paramLabel = "TIME",
@@ -227,7 +229,8 @@ final class StandInCommand implements Runnable {
       description = "Chooses which node's data to use after they diverged (split brain).")
   void choose(
       @Parameters(paramLabel = "APP", description = APP) String app,
-      @Parameters(paramLabel = "NODE") String node) {
+      @Parameters(paramLabel = "NODE", description = "The node's name, as shown by cloudy members.")
+          String node) {
     cloudy.print(
         cloudy.client().post(path(app) + "/choose", Json.object().put("node", node)),
         "%s will resume with the data of %s. The other version is kept here as a backup."

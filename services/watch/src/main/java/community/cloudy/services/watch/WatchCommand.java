@@ -53,13 +53,17 @@ final class WatchCommand implements Runnable {
   }
 
   @Command(name = "allow", description = "Approves a node's request to be watched.")
-  void allow(@Parameters(paramLabel = "NODE") String node) {
+  void allow(
+      @Parameters(paramLabel = "NODE", description = "The node's name, as shown by cloudy members.")
+          String node) {
     cloudy.print(
         cloudy.client().post(PATH, Json.object().put("node", node)), node + " is watched.");
   }
 
   @Command(name = "refuse", description = "Rejects a request, or stops watching a node.")
-  void refuse(@Parameters(paramLabel = "NODE") String node) {
+  void refuse(
+      @Parameters(paramLabel = "NODE", description = "The node's name, as shown by cloudy members.")
+          String node) {
     cloudy.print(
         cloudy.client().delete(new RequestPath(PATH).at(node).toString()),
         node + " is not watched.");

@@ -62,7 +62,7 @@ public final class DnsCommand implements Runnable {
 
   @Command(name = "records", description = "Lists the records of a zone, as they are served.")
   void records(
-      @Parameters(paramLabel = "ZONE") String zone,
+      @Parameters(paramLabel = "ZONE", description = "The zone's name.") String zone,
       @Option(
               names = "--contains",
               paramLabel = "TEXT",
@@ -81,8 +81,13 @@ public final class DnsCommand implements Runnable {
 
   @Command(name = "lookup", description = "Queries the DNS server as a community client.")
   void lookup(
-      @Parameters(paramLabel = "NAME") String name,
-      @Parameters(paramLabel = "TYPE", arity = "0..1", defaultValue = "A") String type) {
+      @Parameters(paramLabel = "NAME", description = "The name to look up.") String name,
+      @Parameters(
+              paramLabel = "TYPE",
+              arity = "0..1",
+              defaultValue = "A",
+              description = "The record type (default: ${DEFAULT-VALUE}).")
+          String type) {
     RequestPath path =
         new RequestPath(PATH + "/lookup").with("name", List.of(name)).with("type", List.of(type));
     JsonNode answer = cloudy.client().get(path.toString());

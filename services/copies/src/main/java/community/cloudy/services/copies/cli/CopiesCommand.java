@@ -27,6 +27,7 @@ import picocli.CommandLine.Parameters;
     synopsisSubcommandLabel =
         "[ls|ask|add|leave|now|check|trial|fetch|sheet|requests|allow|refuse|bring-back]")
 public final class CopiesCommand implements Runnable {
+  private static final String NODE_NAME = "The node's name, as shown by cloudy members.";
   private static final String PATH = "/v1/modules/copies";
   private static final String NEIGHBOURS = PATH + "/neighbours";
   private static final String GUESTS = PATH + "/guests";
@@ -227,7 +228,7 @@ public final class CopiesCommand implements Runnable {
       name = "leave",
       description =
           "Stops uploading to a neighbour. Existing backups stay until its owner deletes them.")
-  void leave(@Parameters(paramLabel = "NODE") String node) {
+  void leave(@Parameters(paramLabel = "NODE", description = NODE_NAME) String node) {
     JsonNode answer = cloudy.client().delete(at(NEIGHBOURS, node), Json.object());
     cloudy.print(answer, "Stopped uploading backups to " + node + ".");
   }
@@ -243,7 +244,7 @@ public final class CopiesCommand implements Runnable {
       name = "check",
       description =
           "Verifies all backups at a neighbour. A thirtieth is verified automatically each day.")
-  void check(@Parameters(paramLabel = "NODE") String node) {
+  void check(@Parameters(paramLabel = "NODE", description = NODE_NAME) String node) {
     follow(cloudy.client().post(at(NEIGHBOURS, node) + "/check", Json.object()));
   }
 
@@ -251,7 +252,9 @@ public final class CopiesCommand implements Runnable {
       name = "trial",
       description =
           "Runs an isolated restore test of a stack. This also runs automatically each month.")
-  void trial(@Parameters(paramLabel = "STACK") String stack) {
+  void trial(
+      @Parameters(paramLabel = "STACK", description = "The stack's name, as shown by cloudy apps.")
+          String stack) {
     follow(cloudy.client().post(PATH + "/trials", Json.object().put("stack", stack)));
   }
 
@@ -279,8 +282,9 @@ public final class CopiesCommand implements Runnable {
       name = "fetch",
       description = "Downloads a stack's off-site backup into the local backups.")
   void fetch(
-      @Parameters(paramLabel = "NODE") String node,
-      @Parameters(paramLabel = "STACK") String stack,
+      @Parameters(paramLabel = "NODE", description = NODE_NAME) String node,
+      @Parameters(paramLabel = "STACK", description = "The name of the stack that was backed up.")
+          String stack,
       @Option(
               names = "--as-of",
               paramLabel = "DATE",
@@ -375,7 +379,7 @@ public final class CopiesCommand implements Runnable {
 
   @Command(name = "refuse", description = "Rejects a node's request, or withdraws its quota.")
   void refuse(
-      @Parameters(paramLabel = "NODE") String node,
+      @Parameters(paramLabel = "NODE", description = NODE_NAME) String node,
       @Option(
               names = "--delete-copies",
               description = "Permanently deletes the node's backups stored here.")
@@ -396,7 +400,7 @@ public final class CopiesCommand implements Runnable {
   @Command(
       name = "bring-back",
       description = "Undeletes the backups that a node removed here in the last 30 days.")
-  void bringBack(@Parameters(paramLabel = "NODE") String node) {
+  void bringBack(@Parameters(paramLabel = "NODE", description = NODE_NAME) String node) {
     JsonNode answer = cloudy.client().post(at(GUESTS, node) + "/bring-back", Json.object());
     cloudy.print(answer, "Recovered %d files.".formatted(answer.path("files").asInt()));
   }

@@ -79,7 +79,7 @@ final class WebClientCommand implements Runnable {
   }
 
   @Command(name = "remove", aliases = "rm", description = "Removes a client.")
-  void remove(@Parameters(paramLabel = "NAME") String name) {
+  void remove(@Parameters(paramLabel = "NAME", description = "The client's name.") String name) {
     JsonNode answer = cloudy.client().delete(new RequestPath(PATH).at(name).toString());
     cloudy.print(answer, "Removed the client " + name + ".");
   }

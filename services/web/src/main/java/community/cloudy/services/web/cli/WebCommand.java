@@ -257,7 +257,7 @@ public final class WebCommand implements Runnable {
   }
 
   @Command(name = "accept", description = "Installs a signed certificate from a file.")
-  void accept(@Parameters(paramLabel = "FILE") Path file) {
+  void accept(@Parameters(paramLabel = "FILE", description = "The signed certificate.") Path file) {
     send(read(file, NodeChain::of));
   }
 
