@@ -4,7 +4,8 @@ LAST = "last=$(packaging/publish/released last)\n"
 ALL = "all=$(packaging/publish/released all)\n"
 
 SCENARIOS = {
-    "all-pairs": LAB + "test_life.py --all-pairs",
+    # About one home each: together they take hours, and only a stage that has passed is remembered.
+    **{f"all-pairs-{it}": f"{LAB}test_life.py --all-pairs --part={it}/9" for it in range(1, 10)},
     "upgrade": LAB + 'test_upgrade.py --repository="$OUT"',
     "life": LAB + "test_life.py",
     "networks": LAB + "networks/test_matrix.py::test_network",

@@ -22,7 +22,7 @@ USED_BY = {
     "lan": "--suite",
     "test_package.py": "--cuts --released-package",
     "test_access_upgrade.py": "--released-package",
-    "test_life": "--home --all-pairs --steps --released-package",
+    "test_life": "--home --all-pairs --part --steps --released-package",
     "test_network": "--networks --minutes --membership --megabytes --mbit",
     "test_beside_releases": "--releases",
     "test_village": "--seed --days --patience --older --debian --troubles --failover",
@@ -51,6 +51,13 @@ def positive(text: str) -> int:
     return int(text)
 
 
+def part(text: str) -> slice:
+    number, count = map(positive, text.split("/"))
+    if number > count:
+        raise ArgumentTypeError(f"there is no part {number} of {count}")
+    return slice(number - 1, None, count)
+
+
 def minutes(text: str) -> float:
     if float(text) < 0.5:
         raise ArgumentTypeError("must be at least 0.5: stock Serf needs time to declare a node failed")
@@ -67,6 +74,7 @@ def add_options(parser: pytest.Parser) -> None:
     add("--cuts", type=positive, default=3, help="how many power cuts install/test_package has")
     add("--home", type=home, action="append", help="a home for test_life, as in nat+tenant+host-folder")
     add("--all-pairs", action="store_true", help="runs test_life in homes that hold all pairs of values")
+    add("--part", type=part, default=slice(None), help="only that share of the homes, as in 2/9")
     add("--seed", type=int, default=1, help="chooses those homes, and the village's troubles")
     add("--steps", nargs="+", choices=list(STEPS)[1:], help="only these steps of test_life, after installing")
     add("--tree", type=Path, default=PROJECT / "agent/target/cloudy", help="for networks and the village")

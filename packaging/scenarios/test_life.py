@@ -20,7 +20,7 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
     upgrades = "upgrade" in (options.steps or []) or options.released_package
     if upgrades and not any("upgraded" in it.home for it in plans):
         pytest.fail("The step upgrade, like --released-package, needs an upgraded home.", pytrace=False)
-    metafunc.parametrize("plan", plans, ids=str)
+    metafunc.parametrize("plan", plans[options.part], ids=str)
 
 
 def replay_command(config: pytest.Config, plan: Plan) -> str:
