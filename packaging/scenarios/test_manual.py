@@ -98,7 +98,7 @@ def copies(page: Page, attic: Box, cellar: Box) -> None:
     cellar.sh("cloudy box open /srv/guests")
     create_app(attic, "nextcloud")
     attic.sh("cloudy backup create nextcloud")
-    page.type(attic, "cloudy (services|copies ask)")
+    page.type(attic, "cloudy (services|offsite ask)")
     page.type(cellar, "cloudy offsite (requests|allow)")
     says(attic, "cloudy offsite now", "cellar: has copies")
     page.type(attic, "cloudy offsite( now| ls .*)?$")
@@ -200,7 +200,7 @@ def squid(page: Page, attic: Box, cellar: Box) -> None:
 
 
 def standin(page: Page, attic: Box, cellar: Box) -> None:
-    page.leave("standin (open|choose|keep)", "test_life cuts the power")
+    page.leave("failover (open|choose|keep)", "test_life cuts the power")
     for box in (attic, cellar):
         box.sh("cloudy module config bind recursion=false; cloudy module enable bind")
         box.sh("cloudy module enable web")
@@ -232,6 +232,8 @@ def syncthing(page: Page, attic: Box, cellar: Box) -> None:
     photo = "/var/lib/cloudy/services/syncthing/data/photos/sea"
     attic.sh(f"echo sea >{photo}")
     until("the file arrives", lambda: cellar.sh(f"cat {photo}"))
+    page.configure(attic, "max_send_kbit")
+    page.await_health(attic)
     secret(attic, "syncthing.password", PASSWORD)
     page.type(attic, "cloudy module config")
     attic.sh("""rm /etc/cloudy/conf.d/*-syncthing.yaml; cloudy reload; useradd -m sync-user
@@ -253,7 +255,7 @@ def tally(page: Page, attic: Box, cellar: Box) -> None:
 def time(page: Page, attic: Box, cellar: Box) -> None:
     attic.sh("systemctl mask chrony; cloudy module config time battery=true internet=false")
     page.type(attic, "apt install|cloudy")
-    says(attic, "cloudy time", "from attic")
+    says(attic, "cloudy time", "The time source is attic")
 
 
 def watch(page: Page, attic: Box, cellar: Box) -> None:
