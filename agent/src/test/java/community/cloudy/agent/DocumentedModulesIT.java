@@ -115,12 +115,12 @@ final class DocumentedModulesIT {
               "services/example/target/cloudy-",
               Path.of("target/plugins").toAbsolutePath() + "/cloudy-")
           .reads("/usr/local/lib/cloudy/", folder.resolve("plugins") + "/")
-          .isRefused("cloudy module config syncthing crash_reports=maybe")
+          .isRefused("cloudy module config sync crash_reports=maybe")
           .before("install ", () -> Files.createDirectory(folder.resolve("plugins")));
-      typist.type("cloudy module enable syncthing");
+      typist.type("cloudy module enable sync");
       awaitOk(one, "syncthing");
       assertThat(typist.page("modules.md")).isGreaterThan(4);
-      typist.type("cloudy module disable syncthing");
+      typist.type("cloudy module disable sync");
 
       configure(attic, typist, "syncthing.md", "enabled: true");
       Files.delete(attic.resolve("conf.d/50-services-syncthing.yaml"));
@@ -143,7 +143,7 @@ final class DocumentedModulesIT {
           .before("cloudy module config", () -> typist.at(one));
       assertThat(typist.page("syncthing.md")).isGreaterThan(6);
       assertThat(says(other, "photos", "sync")).isTrue();
-      typist.type("cloudy module disable syncthing");
+      typist.type("cloudy module disable sync");
       other.run("module", "disable", "syncthing");
     }
   }
@@ -214,7 +214,7 @@ final class DocumentedModulesIT {
       assertThat(typist.page("squid.md")).isGreaterThan(4);
 
       assertThat(says(agent, "private", "proxy", "federation")).isTrue();
-      typist.type("cloudy module disable squid");
+      typist.type("cloudy module disable proxy");
     } finally {
       web.stop(0);
     }
@@ -234,7 +234,7 @@ final class DocumentedModulesIT {
       awaitOk(agent, "bind");
       assertThat(typist.page("bind.md")).isGreaterThan(4);
 
-      typist.type("cloudy module disable bind");
+      typist.type("cloudy module disable dns");
     }
   }
 
@@ -255,7 +255,7 @@ final class DocumentedModulesIT {
       assertThat(typist.page("web.md")).isGreaterThan(6);
 
       assertThat(says(agent, "certificate_ends", "module", "show", "web")).isTrue();
-      typist.type("cloudy module disable web");
+      typist.type("cloudy module disable reverse-proxy");
     }
   }
 

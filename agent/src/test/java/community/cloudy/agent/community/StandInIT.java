@@ -173,8 +173,8 @@ final class StandInIT {
     Path compose = Files.createDirectory(folder.resolve("stack")).resolve("compose.yaml");
     Files.writeString(compose, COMPOSE.formatted(Valley.IMAGE));
     attic.cloudy("stack", "create", "pad", "--file", compose.toString());
-    type(attic, "cloudy module enable standin");
-    type(cellar, "cloudy module enable standin");
+    type(attic, "cloudy module enable failover");
+    type(cellar, "cloudy module enable failover");
     sees(valley.mill, "", attic);
     until(() -> attic.cloudy("services", "--type", "standin").contains("cellar"));
 

@@ -147,7 +147,7 @@ final class WebAllowCommand implements Runnable {
       cloudy
           .err()
           .println(
-              "Nobody can sign in yet. Turn on HTTPS, or run: cloudy module config web home.enabled=true");
+              "Nobody can sign in yet. Turn on HTTPS, or run: cloudy module config reverse-proxy home.enabled=true");
     }
   }
 
