@@ -26,7 +26,8 @@ import picocli.CommandLine.Spec;
     description = "Finds, installs, updates and removes apps.",
     synopsisSubcommandLabel = "COMMAND")
 final class AppCommand extends StackActions implements Runnable {
-  private static final String STACK_NAME = "The stack's name, as shown by cloudy apps.";
+  private static final String APP_ID = "The app's id, as shown by cloudy app ls.";
+  private static final String FROM_CATALOGUE = "Takes the app from this catalogue.";
   private static final String PATH = "/v1/apps";
   static final String ALLOW =
       "Grants an exception from the policy in the same step. May be repeated.";
@@ -103,18 +104,14 @@ final class AppCommand extends StackActions implements Runnable {
       name = "carry",
       description = "Copies an app and its images to a USB disk for offline installation.")
   void carry(
-      @Parameters(paramLabel = "APP", description = "The app's id, as shown by cloudy app ls.")
-          String id,
+      @Parameters(paramLabel = "APP", description = APP_ID) String id,
       @Option(
               names = "--to",
               required = true,
               paramLabel = "FOLDER",
               description = "Where the disk is mounted.")
           Path to,
-      @Option(
-              names = "--catalogue",
-              paramLabel = "NAME",
-              description = "Takes the app from this catalogue.")
+      @Option(names = "--catalogue", paramLabel = "NAME", description = FROM_CATALOGUE)
           Optional<String> catalogue) {
     ObjectNode body = Json.object().put("to", to.toAbsolutePath().toString());
     catalogue.ifPresent(name -> body.put("catalogue", name));
@@ -129,12 +126,8 @@ final class AppCommand extends StackActions implements Runnable {
 
   @Command(name = "show", description = "Shows an app, its settings and the privileges it needs.")
   void show(
-      @Parameters(paramLabel = "APP", description = "The app's id, as shown by cloudy app ls.")
-          String id,
-      @Option(
-              names = "--catalogue",
-              paramLabel = "NAME",
-              description = "Takes the app from this catalogue.")
+      @Parameters(paramLabel = "APP", description = APP_ID) String id,
+      @Option(names = "--catalogue", paramLabel = "NAME", description = FROM_CATALOGUE)
           Optional<String> catalogue) {
     RequestPath path = new RequestPath(PATH).at(id).with("lang", List.of(language()));
     catalogue.ifPresent(name -> path.with("catalogue", List.of(name)));
@@ -175,12 +168,8 @@ final class AppCommand extends StackActions implements Runnable {
       name = "install",
       description = "Installs an app as a stack; fields that are not set get their defaults.")
   void install(
-      @Parameters(paramLabel = "APP", description = "The app's id, as shown by cloudy app ls.")
-          String id,
-      @Option(
-              names = "--catalogue",
-              paramLabel = "NAME",
-              description = "Takes the app from this catalogue.")
+      @Parameters(paramLabel = "APP", description = APP_ID) String id,
+      @Option(names = "--catalogue", paramLabel = "NAME", description = FROM_CATALOGUE)
           Optional<String> catalogue,
       @Option(names = "--name", paramLabel = "STACK", description = "The stack's name.")
           Optional<String> name,

@@ -49,7 +49,8 @@ import picocli.CommandLine.Spec;
     description = "Backs up and restores stacks with their data, and the node itself.",
     synopsisSubcommandLabel = "COMMAND")
 final class BackupCommand implements Runnable {
-  private static final String STACK_NAME = "The stack's name, as shown by cloudy apps.";
+  private static final String STACK_PATH =
+      "A stack and a path in its data, such as photos:/2026/roof.jpg.";
   private static final String PATH = "/v1/backups";
   private static final String AS_OF =
       "A day, such as tuesday, yesterday or 2026-12-01: uses the newest backup up to then.";
@@ -203,10 +204,7 @@ final class BackupCommand implements Runnable {
             + " have it, photos:/VOLUME/2026/roof.jpg."
       })
   void get(
-      @Parameters(
-              paramLabel = "STACK:PATH",
-              description = "A stack and a path in its data, such as photos:/2026/roof.jpg.")
-          String what,
+      @Parameters(paramLabel = "STACK:PATH", description = STACK_PATH) String what,
       @Option(names = "--as-of", paramLabel = "WHEN", description = AS_OF) Optional<String> asOf,
       @Option(
               names = "--to",
@@ -235,20 +233,14 @@ final class BackupCommand implements Runnable {
         "Nothing is overwritten: if the name exists, it is restored as NAME-restored."
       })
   void putBack(
-      @Parameters(
-              paramLabel = "STACK:PATH",
-              description = "A stack and a path in its data, such as photos:/2026/roof.jpg.")
-          String what,
+      @Parameters(paramLabel = "STACK:PATH", description = STACK_PATH) String what,
       @Option(names = "--as-of", paramLabel = "WHEN", description = AS_OF) Optional<String> asOf) {
     new BackupFiles(cloudy).putBack(SavedPath.read(what), asOf);
   }
 
   @Command(name = "versions", description = "Lists a file's versions in the backups, newest first.")
   void versions(
-      @Parameters(
-              paramLabel = "STACK:PATH",
-              description = "A stack and a path in its data, such as photos:/2026/roof.jpg.")
-          String what,
+      @Parameters(paramLabel = "STACK:PATH", description = STACK_PATH) String what,
       @Option(names = "--as-of", paramLabel = "WHEN", description = AS_OF) Optional<String> asOf) {
     new BackupFiles(cloudy).versions(SavedPath.read(what), asOf);
   }
@@ -300,7 +292,8 @@ final class BackupCommand implements Runnable {
   }
 
   @Command(name = "create", description = "Backs up a stack, with some downtime.")
-  void create(@Parameters(paramLabel = "STACK", description = STACK_NAME) String stack) {
+  void create(
+      @Parameters(paramLabel = "STACK", description = StackActions.STACK_NAME) String stack) {
     JsonNode answer = cloudy.client().post(PATH, Json.object().put("stack", stack));
     JsonNode job = new FollowedJob(cloudy).await(answer);
     cloudy.print(job, "Saved as " + job.path("result").path("id").asText() + ".");
@@ -318,7 +311,7 @@ final class BackupCommand implements Runnable {
       name = "include",
       description = "Includes excluded data in backups again (default: all of it).")
   void include(
-      @Parameters(paramLabel = "STACK", description = STACK_NAME) String stack,
+      @Parameters(paramLabel = "STACK", description = StackActions.STACK_NAME) String stack,
       @Parameters(paramLabel = "PLACE", arity = "0..1", description = PLACE)
           Optional<String> place) {
     choosePlaces(stack, place, Json.object().put("off", false));
@@ -328,7 +321,7 @@ final class BackupCommand implements Runnable {
       name = "exclude",
       description = "Leaves a stack's volume, host folder or subfolder out of its backups.")
   void exclude(
-      @Parameters(paramLabel = "STACK", description = STACK_NAME) String stack,
+      @Parameters(paramLabel = "STACK", description = StackActions.STACK_NAME) String stack,
       @Parameters(paramLabel = "PLACE", arity = "0..1", description = PLACE) Optional<String> place,
       @Option(
               names = "--caches",
@@ -527,7 +520,7 @@ final class BackupCommand implements Runnable {
         "Stacks with data are backed up every night automatically, unless you turn that off."
       })
   void schedule(
-      @Parameters(paramLabel = "STACK", arity = "0..1", description = STACK_NAME)
+      @Parameters(paramLabel = "STACK", arity = "0..1", description = StackActions.STACK_NAME)
           Optional<String> stack,
       @Option(names = "--all", description = "All stacks whose schedule is still undecided.")
           boolean all,
@@ -608,7 +601,7 @@ final class BackupCommand implements Runnable {
       name = "unschedule",
       description = "Turns off a stack's scheduled backups, and keeps existing ones.")
   void unschedule(
-      @Parameters(paramLabel = "STACK", arity = "0..1", description = STACK_NAME)
+      @Parameters(paramLabel = "STACK", arity = "0..1", description = StackActions.STACK_NAME)
           Optional<String> stack,
       @Option(names = "--all", description = "All stacks whose schedule is still undecided.")
           boolean all) {

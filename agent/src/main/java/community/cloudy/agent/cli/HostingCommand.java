@@ -290,8 +290,7 @@ final class HostingCommand implements Runnable {
 
   @Command(name = "download", description = "Saves an app with its data and passwords in a file.")
   void download(
-      @Parameters(paramLabel = "STACK", description = "The stack's name, as shown by cloudy apps.")
-          String stack,
+      @Parameters(paramLabel = "STACK", description = StackActions.STACK_NAME) String stack,
       @Parameters(paramLabel = "FILE", description = "A new file for the app.") Path file) {
     new StackTransfer(cloudy).download(stack, file);
     cloudy.print(Json.object().put("file", file.toString()), "Saved in " + file + ".");
@@ -316,8 +315,7 @@ final class HostingCommand implements Runnable {
       name = "move",
       description = "Stops an app here, and moves it to another node with its data.")
   void move(
-      @Parameters(paramLabel = "STACK", description = "The stack's name, as shown by cloudy apps.")
-          String stack,
+      @Parameters(paramLabel = "STACK", description = StackActions.STACK_NAME) String stack,
       @Option(
               names = "--to",
               required = true,

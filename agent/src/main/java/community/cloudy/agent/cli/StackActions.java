@@ -16,7 +16,8 @@ import picocli.CommandLine.Parameters;
 
 /** The subcommands that {@code app} and {@code stack} both have: an installed app is a stack. */
 abstract class StackActions {
-  private static final String STACK_NAME = "The stack's name, as shown by cloudy apps.";
+  static final String STACK_NAME = "The stack's name, as shown by cloudy apps.";
+
   // Stands for the end of a sentence, which is only known when the job is over.
   static final String DOWN = "\0";
 

@@ -29,7 +29,6 @@ import picocli.CommandLine.Spec;
     description = "Manages stacks: Compose projects on this node.",
     synopsisSubcommandLabel = "COMMAND")
 final class StackCommand extends StackActions implements Runnable {
-  private static final String STACK_NAME = "The stack's name, as shown by cloudy apps.";
   static final String PATH = "/v1/stacks";
   private static final String NO_BACKUP = "Skips the backup before the change.";
   private static final String SWARM = "Runs it on all nodes of the Swarm that this one manages.";

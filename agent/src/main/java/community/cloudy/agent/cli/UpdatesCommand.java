@@ -73,10 +73,7 @@ final class UpdatesCommand implements Runnable {
 
   @Command(name = "set", description = "Sets a stack's update policy.")
   void set(
-      @Parameters(
-              index = "0",
-              paramLabel = "STACK",
-              description = "The stack's name, as shown by cloudy apps.")
+      @Parameters(index = "0", paramLabel = "STACK", description = StackActions.STACK_NAME)
           String stack,
       @Parameters(
               index = "1",
