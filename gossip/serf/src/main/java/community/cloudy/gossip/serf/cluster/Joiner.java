@@ -169,13 +169,15 @@ final class Joiner {
               if (outcome.reached() > 0) {
                 round.reached();
               } else {
-                String why = String.join(", ", outcome.failures());
-                round.failed(why.contains(" " + target + ": ") ? why : target + ": " + why);
+                round.failed(String.join(", ", outcome.failures()));
               }
             });
     for (Endpoint endpoint : others) {
+      String peer = target.equals(endpoint.toString()) ? target : target + " (" + endpoint + ")";
       swim.exchange(
-          endpoint, true, failure -> failure.ifPresentOrElse(each::failed, each::reached));
+          endpoint,
+          true,
+          failure -> failure.ifPresentOrElse(why -> each.failed(peer + ": " + why), each::reached));
     }
   }
 

@@ -227,7 +227,7 @@ final class StateExchange implements Prober.StreamPing {
           public void reply(byte[] message) {
             if (acknowledges(message, seqNo)) {
               losesLarge = to;
-              done.accept("Could not reach " + to + ": " + LARGE_LOST);
+              done.accept(LARGE_LOST);
             } else {
               failed(reason);
             }

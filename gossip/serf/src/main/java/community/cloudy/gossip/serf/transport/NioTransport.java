@@ -197,7 +197,7 @@ public final class NioTransport implements Transport, AutoCloseable {
       dialled.add(OutboundStream.open(outbound, address, dial, dialled::remove));
     } catch (IOException e) {
       metrics.add(Metrics.Count.STREAMS_FAILED, 1);
-      String reason = "Could not reach " + dial.to() + ": " + OutboundStream.reason(e);
+      String reason = OutboundStream.reason(e);
       loop.execute(() -> dial.handler().failed(reason));
     }
   }

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 final class OutboundStream implements EventLoop.Ready {
   private final StreamResources shared;
   private final SocketChannel channel;
-  private final Endpoint to;
   private final MessageWriter writer;
   private final @Nullable MessageReader reader;
   private final Transport.ReplyHandler handler;
@@ -28,7 +27,6 @@ final class OutboundStream implements EventLoop.Ready {
     this.shared = shared;
     this.channel = channel;
     this.onClose = onClose;
-    to = dial.to();
     handler = dial.handler();
     writer = new MessageWriter(shared, dial.message().array());
     reader = dial.wantsReply() ? new MessageReader(shared) : null;
@@ -98,7 +96,7 @@ final class OutboundStream implements EventLoop.Ready {
   private void fail(Metrics.Count count, String reason, Consumer<String> told) {
     if (close()) {
       shared.metrics().add(count, 1);
-      told.accept("Could not reach " + to + ": " + reason);
+      told.accept(reason);
     }
   }
 

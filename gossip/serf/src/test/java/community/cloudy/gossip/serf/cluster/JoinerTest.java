@@ -171,7 +171,7 @@ class JoinerTest {
     assertThat(outcomes).hasSize(1);
     assertThat(outcomes.get(0).reached()).isEqualTo(1);
     assertThat(outcomes.get(0).failures())
-        .containsExactlyInAnyOrder("x: no such host", "c: refused");
+        .containsExactlyInAnyOrder("x: no such host", "c (10.0.0.3:7946): refused");
   }
 
   @Test

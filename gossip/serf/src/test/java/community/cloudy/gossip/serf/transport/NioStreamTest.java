@@ -269,8 +269,8 @@ class NioStreamTest {
     Endpoint nobody = new Endpoint(Bytes.wrap(LOOPBACK.getAddress()), Ports.free());
     try (Peer a = Peer.on("127.0.0.1")) {
       assertThatThrownBy(a.request(nobody, LengthFramer.message(9, 9), Peer.TIMEOUT)::get)
-          .hasMessageContaining("Could not reach " + nobody)
-          .hasMessageContaining("refused");
+          .hasMessageContaining("refused")
+          .hasMessageNotContaining(nobody.toString());
       a.loop.execute(() -> a.transport.sendStream(nobody, LengthFramer.message(9, 9), SHORT));
       CompletableFuture<Void> later = new CompletableFuture<>();
       a.loop.schedule(2 * SHORT, () -> later.complete(null));
@@ -286,7 +286,7 @@ class NioStreamTest {
     try (Peer a = Peer.on("127.0.0.1")) {
       Endpoint broadcast = new Endpoint(Bytes.wrap(new byte[] {-1, -1, -1, -1}), 9);
       assertThatThrownBy(a.request(broadcast, LengthFramer.message(9, 9), Peer.TIMEOUT)::get)
-          .hasMessageContaining("Could not reach 255.255.255.255:9");
+          .isInstanceOf(ExecutionException.class);
       assertThat(a.loop.failures()).isZero();
     }
   }
