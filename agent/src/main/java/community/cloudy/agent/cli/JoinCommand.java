@@ -76,19 +76,8 @@ final class JoinCommand implements Runnable {
   private void dial() {
     ObjectNode body = Json.object().put("ignore_old_events", ignoreOldEvents);
     addresses.forEach(body.putArray("addresses")::add);
-    try {
-      JsonNode answer = cloudy.client().post("/v1/join", body);
-      cloudy.print(
-          answer, "Joined " + answer.path("joined").asInt() + " of " + addresses.size() + ".");
-    } catch (CliException e) {
-      if (String.valueOf(e.getMessage()).contains("wrong gossip key")) {
-        cloudy
-            .err()
-            .println(
-                "Both nodes need the same key. Run cloudy invite on the other node and cloudy join"
-                    + " INVITATION here, or copy its key to this node's gossip.encrypt_key_file.");
-      }
-      throw e;
-    }
+    JsonNode answer = cloudy.client().post("/v1/join", body);
+    cloudy.print(
+        answer, "Joined " + answer.path("joined").asInt() + " of " + addresses.size() + ".");
   }
 }

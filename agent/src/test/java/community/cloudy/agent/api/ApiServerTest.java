@@ -174,6 +174,18 @@ final class ApiServerTest {
   }
 
   @Test
+  void saysHowToGetTheKeyOfANodeThatHasAnother() throws IOException {
+    community.keyWrong(true);
+
+    RawHttp.Answer answer = unix.post("/v1/join", "{\"addresses\":[\"stranger\"]}");
+
+    assertThat(answer.status()).isEqualTo(502);
+    assertThat(answer.json().path("detail").asText())
+        .startsWith(
+            "Could not join: stranger: wrong gossip key. Ask a neighbour for an invitation");
+  }
+
+  @Test
   void pointsAtEveryFieldThatIsWrong() throws IOException {
     RawHttp.Answer answer =
         unix.post(

@@ -175,12 +175,6 @@ final class CloudyTest {
   }
 
   @Test
-  void saysHowToGetTheKeyOfANodeThatHasAnother() {
-    assertThat(cloudy("join", "stranger")).isEqualTo(1);
-    assertThat(err.toString()).contains("wrong gossip key", "cloudy invite");
-  }
-
-  @Test
   void namesTheCommandThatRestoresANodeToWhoeverGivesAFileForABackupsId() throws IOException {
     Path file = Files.writeString(folder.resolve("attic.tar.gz"), "");
 
