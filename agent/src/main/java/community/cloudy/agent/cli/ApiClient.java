@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.StandardSocketOptions;
@@ -392,15 +393,13 @@ final class ApiClient implements Api {
       return reading.read(
           http.call(request.method(), request.path(), request.fields(), request.body()));
     } catch (UnresolvedAddressException e) {
-      throw unreachable("the host is not known");
+      throw unreachable("the host is not known", e);
     } catch (IOException e) {
-      // TLS wraps it.
-      boolean isSilent =
-          e instanceof ClosedChannelException || e.getCause() instanceof ClosedChannelException;
       throw unreachable(
-          isSilent
+          isTimeout(e)
               ? "it did not answer in " + silence.toSeconds() + " s"
-              : String.valueOf(e.getMessage()));
+              : String.valueOf(e.getMessage()),
+          e);
     }
   }
 
@@ -426,20 +425,29 @@ final class ApiClient implements Api {
         timeout.input(tls.getInputStream()), timeout.output(tls.getOutputStream()));
   }
 
-  private CliException unreachable(String reason) {
+  private CliException unreachable(String reason, Exception cause) {
     return new CliException(
         Cloudy.UNREACHABLE,
         "Could not reach the agent at %s: %s. %s Use --api for another address."
-            .formatted(address.text(), reason, remedy(reason)));
+            .formatted(address.text(), reason, remedy(address, cause)));
   }
 
-  private String remedy(String reason) {
+  static String remedy(ApiAddress address, Exception cause) {
     if (!address.isSocket()) {
       return "Check that it runs there, and that no firewall blocks its port.";
-    } else if (reason.contains("Permission denied")) {
+    } else if (cause instanceof BindException) {
+      // Java's class for EACCES on connecting; the message depends on the locale.
       return "Run this with sudo, or add your user to the group cloudy.";
+    } else if (isTimeout(cause)) {
+      return "It is running, but busy or stuck. See its log: journalctl -u cloudy.";
     }
     return "If it is stopped, start it with sudo systemctl start cloudy, or with cloudy agent if you"
         + " run it without the package.";
+  }
+
+  /** A timeout closes the channel, and TLS wraps that exception. */
+  private static boolean isTimeout(Exception cause) {
+    return cause instanceof ClosedChannelException
+        || cause.getCause() instanceof ClosedChannelException;
   }
 }

@@ -12,10 +12,13 @@ import community.cloudy.services.spi.json.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.BindException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.channels.AsynchronousCloseException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -62,6 +65,19 @@ final class ApiClientTest {
             });
     assertThat(call.apply(client)).hasToString("{\"a\":1}");
     return asked.join();
+  }
+
+  @Test
+  void adviceForAnUnreachableSocketFollowsTheCauseInAnyLocale() {
+    ApiAddress socket = ApiAddress.parse("unix:/run/cloudy/api.sock");
+
+    assertThat(ApiClient.remedy(socket, new BindException("Permiso denegado")))
+        .contains("sudo, or add your user");
+    assertThat(ApiClient.remedy(socket, new AsynchronousCloseException()))
+        .contains("journalctl")
+        .doesNotContain("start");
+    assertThat(ApiClient.remedy(socket, new ConnectException("Conexión rehusada")))
+        .contains("systemctl start cloudy");
   }
 
   @Test
