@@ -35,9 +35,7 @@ record Slip(int line, int column, String words) {
     Optional<Mark> found = failure.getProblemMark();
     Optional<Mark> begun = failure.getContextMark();
     String problem = failure.getProblem();
-    Optional<Slip> address =
-        found.flatMap(
-            mark -> in(lines, mark.getLine(), BARE_IPV6, "an IPv6 address must be in quotes"));
+    Optional<Slip> address = found.flatMap(mark -> unquotedAddress(lines, mark.getLine()));
     if (address.isPresent()) {
       return address;
     } else if (problem.startsWith("mapping values are not allowed")) {
@@ -54,6 +52,11 @@ record Slip(int line, int column, String words) {
       return found.map(mark -> at(mark, "a comma or a " + bracket + " is missing before this"));
     }
     return Optional.empty();
+  }
+
+  /** Finds an IPv6 address without quotes in a line, counted from 0. */
+  static Optional<Slip> unquotedAddress(List<String> lines, int line) {
+    return in(lines, line, BARE_IPV6, "an IPv6 address must be in quotes");
   }
 
   private static Slip at(Mark mark, String words) {

@@ -41,12 +41,21 @@ public final class YamlReader {
       String source, String text, YamlTree.Bounds bounds, Problems problems) {
     // Text from web pages brings blanks that YAML takes for letters.
     String plain = text.replace(NO_BREAK, ' ');
+    List<String> lines = plain.lines().toList();
     try {
       return YamlTree.read(
           source,
           plain,
           bounds,
           fault -> {
+            // Within [a, b], YAML reads [::1]:80 as a key and its value.
+            if (fault.kind() == YamlTree.Kind.KEY_NOT_SINGLE) {
+              Optional<Slip> slip = Slip.unquotedAddress(lines, fault.origin().line() - 1);
+              if (slip.isPresent()) {
+                problems.add(fault.origin(), "not YAML: " + slip.get().words() + ".");
+                throw new Refusal();
+              }
+            }
             problems.add(fault.origin(), words(fault, bounds));
             if (fault.kind() != YamlTree.Kind.KEY_TWICE
                 && fault.kind() != YamlTree.Kind.KEY_NOT_SINGLE) {
@@ -108,9 +117,7 @@ public final class YamlReader {
       case TOO_MANY -> Message.of("yaml-too-many-values", bounds.values()) + ".";
       case UNFOLDS -> "aliases expand to too much. Use fewer of them.";
       case TOO_DEEP -> "nested more than " + DEPTH + " levels deep.";
-      case KEY_NOT_SINGLE ->
-          "a key must be a single value, not %s. Put an IPv6 address in quotes."
-              .formatted(fault.what());
+      case KEY_NOT_SINGLE -> "a key must be a single value, not " + fault.what() + ".";
       case KEY_TWICE ->
           "key " + fault.what() + " is set twice, first at " + fault.first() + ". Keep one.";
     };
