@@ -42,7 +42,7 @@ final class ModulesBinding {
         .modules()
         .forEach(
             (id, module) -> {
-              if (isSwitch(services.all().fields().get(id))) {
+              if (isOneWord(services.all().fields().get(id))) {
                 services.problem(id, "must be a map: write {enabled: true} or {enabled: false}");
               } else if (services.has(id)) {
                 Yaml.Fields written = services.section(id).all();
@@ -68,10 +68,12 @@ final class ModulesBinding {
     return new ModulesConfig(plugins, settings, networks);
   }
 
-  private static boolean isSwitch(Yaml.@Nullable Field module) {
+  /** A longer text is left to the reader of sections, which names its syntax error. */
+  private static boolean isOneWord(Yaml.@Nullable Field module) {
     return module != null
         && module.value() instanceof Yaml.Scalar value
-        && value.text().matches("(?i)true|false|yes|no|on|off|enabled|disabled");
+        && !value.isNull()
+        && value.text().matches("\\p{L}+");
   }
 
   private static Plugins plugins(Section top) {

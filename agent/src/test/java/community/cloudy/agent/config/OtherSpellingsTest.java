@@ -141,6 +141,8 @@ final class OtherSpellingsTest {
         "gossip:;  join:;  - [fd00::1]:7946 | 3:5: not YAML: an IPv6 address must be in quotes.",
         "gossip:;  join: [a, [fd00::1]:7946] | 2:13: not YAML: an IPv6 address must be in quotes.",
         "node:;  [a, b]: c | 2:3: a key must be a single value, not a list.",
+        "services:;  dns: active | 2:8: services.bind must be a map: write"
+            + " {enabled: true} or {enabled: false}.",
         "gossip:;profile: lan | 2:1: profile is not a known key here. Indent it, if it belongs"
             + " below gossip.",
         "services:;  syncthing: true | 2:14: services.syncthing must be a map: write"
