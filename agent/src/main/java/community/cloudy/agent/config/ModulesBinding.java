@@ -22,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -82,9 +81,12 @@ final class ModulesBinding {
   }
 
   private static String unknown(String name, Plugins plugins) {
-    Set<String> ids = plugins.modules().keySet();
     String hint =
-        Spelling.unknown(name, Spelling.nearest(name, ids).isPresent() ? ids : plugins.names());
+        plugins
+            .nearest(name)
+            .map(near -> Message.of("key-unknown-near", near))
+            .orElseGet(() -> Spelling.unknownKey(name, plugins.names()))
+            .toString();
     StringBuilder text = new StringBuilder(Problem.sentence("services." + name, hint));
     plugins
         .refused()

@@ -47,6 +47,7 @@ final class HostedModule<C extends Record, I extends ServiceInstance<C>> {
   private static final int MAX_TEXT = 2000;
 
   private final ServiceModule<C, I> module;
+  private final String name;
   private final BiFunction<ModuleConfig, ModuleWorkers, ModuleContext> contexts;
   private final CommunityNetworks networks;
   private final InstantSource clock;
@@ -67,11 +68,13 @@ final class HostedModule<C extends Record, I extends ServiceInstance<C>> {
 
   HostedModule(
       ServiceModule<C, I> module,
+      String name,
       BiFunction<ModuleConfig, ModuleWorkers, ModuleContext> contexts,
       CommunityNetworks networks,
       InstantSource clock) {
     this.networks = networks;
     this.module = module;
+    this.name = name;
     this.contexts = contexts;
     workers = new ModuleWorkers(module.descriptor().id());
     this.clock = clock;
@@ -215,7 +218,7 @@ final class HostedModule<C extends Record, I extends ServiceInstance<C>> {
   }
 
   private ServiceException notEnabled() {
-    return new ServiceException(Code.CONFLICT, Message.of("module-not-enabled", id(), id()));
+    return new ServiceException(Code.CONFLICT, Message.of("module-not-enabled", name, name));
   }
 
   private void end(Phase next, Message why) {
@@ -343,7 +346,7 @@ final class HostedModule<C extends Record, I extends ServiceInstance<C>> {
               Issue.Severity.FAILING,
               evidence,
               clock.instant(),
-              Optional.of(Message.of("fix-see-module-log", id()))));
+              Optional.of(Message.of("fix-see-module-log", name))));
     }
     return status.services().stream()
         .flatMap(service -> Stream.ofNullable(notAnnounced.get(service.id())))

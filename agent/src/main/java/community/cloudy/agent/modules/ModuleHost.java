@@ -39,7 +39,6 @@ import community.cloudy.services.spi.restore.OffSite;
 import community.cloudy.services.spi.workload.Times;
 import community.cloudy.services.spi.workload.WorkloadGroup;
 import community.cloudy.services.spi.workload.Workloads;
-import community.cloudy.settings.Spelling;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -224,6 +223,7 @@ public final class ModuleHost implements AutoCloseable {
     Workloads workloads = new Workloads(id, own.resolve("run"), Times.USUAL, shared.clock());
     return new HostedModule<>(
         module,
+        plugins().name(id),
         (wanted, workers) -> {
           requireIntact(own);
           requireIntact(folder.resolveSibling(Inventory.TENANTS));
@@ -439,8 +439,8 @@ public final class ModuleHost implements AutoCloseable {
 
   private Message notFound(String typed) {
     Plugins plugins = plugins();
-    return Spelling.nearest(typed, plugins.names())
-        .or(() -> Spelling.nearest(typed, plugins.modules().keySet()).map(plugins::name))
+    return plugins
+        .nearest(typed)
         .map(near -> Message.of("module-not-found-near", typed, near))
         .orElseGet(() -> Message.of("module-not-found", typed, String.join(", ", plugins.names())));
   }

@@ -4,6 +4,7 @@ import community.cloudy.base.Message;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.services.spi.Descriptor;
 import community.cloudy.services.spi.ServiceModule;
+import community.cloudy.settings.Spelling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -70,6 +71,12 @@ public record Plugins(
   /** Returns that for each module, sorted. */
   public List<String> names() {
     return modules.keySet().stream().map(this::name).sorted().toList();
+  }
+
+  /** Returns the name of the module that a mistyped name or id probably means. */
+  public Optional<String> nearest(String typed) {
+    List<String> known = Stream.concat(names().stream(), modules.keySet().stream()).toList();
+    return Spelling.nearest(typed, known).map(this::name);
   }
 
   private static Plugins found(Optional<Path> folder) {

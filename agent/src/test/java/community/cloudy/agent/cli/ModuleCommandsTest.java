@@ -92,6 +92,12 @@ final class ModuleCommandsTest {
   }
 
   @Test
+  void adviceCallsAModuleByItsName() {
+    assertThat(shell.run("module", "restart", "syncthing")).isEqualTo(1);
+    assertThat(shell.err()).contains("Enable it with: cloudy module enable sync\n");
+  }
+
+  @Test
   void aMistypedModuleGetsOneSuggestion() {
     assertThat(shell.run("module", "enable", "synthing")).isEqualTo(1);
     assertThat(shell.err()).contains("There is no module synthing. Did you mean sync?");

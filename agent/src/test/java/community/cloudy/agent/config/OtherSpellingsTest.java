@@ -141,6 +141,7 @@ final class OtherSpellingsTest {
         "gossip:;  join:;  - [fd00::1]:7946 | 3:5: not YAML: an IPv6 address must be in quotes.",
         "gossip:;  join: [a, [fd00::1]:7946] | 2:13: not YAML: an IPv6 address must be in quotes.",
         "node:;  [a, b]: c | 2:3: a key must be a single value, not a list.",
+        "services:;  synthing: {} | 2:3: services.synthing is not a known key. Did you mean sync?",
         "services:;  dns: active | 2:8: services.bind must be a map: write"
             + " {enabled: true} or {enabled: false}.",
         "gossip:;profile: lan | 2:1: profile is not a known key here. Indent it, if it belongs"

@@ -24,6 +24,7 @@ final class HostedModuleTest {
   private final HostedModule<?, ?> module =
       new HostedModule<>(
           new EchoModule(),
+          "echo",
           (config, workers) -> {
             mayStart.acquireUninterruptibly();
             return null;
@@ -73,6 +74,7 @@ final class HostedModuleTest {
       HostedModule<?, ?> forgetful =
           new HostedModule<>(
               new EchoModule(),
+              "echo",
               (config, workers) -> {
                 workers.queue("own").execute(task);
                 shared.execute(workers.tracked(task));

@@ -149,7 +149,7 @@ final class PrimaryZones {
     return (zone.view().includes(View.INTERNAL)
             ? Issue.warning(subject, why, now)
             : Issue.failing(subject, why, now))
-        .withFix(Message.of("fix-see-module-log", "bind"));
+        .withFix(Message.of("fix-see-module-log", "dns"));
   }
 
   /** This node cannot query the external view, so named's own list answers for that. */
