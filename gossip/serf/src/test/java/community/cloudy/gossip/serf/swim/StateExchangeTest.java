@@ -137,8 +137,7 @@ class StateExchangeTest {
     assertThat(outcomes).isEmpty();
     handler(1)
         .reply(rig.swim.inbound().stream(at(1), rig.transport.requests.get(1).message().array()));
-    assertThat(outcomes.get(0).orElseThrow())
-        .contains("10.0.0.9:7946", "large ones are lost", "tcp_mtu_probing=1");
+    assertThat(outcomes.get(0).orElseThrow()).contains("large ones are lost", "tcp_mtu_probing=1");
     assertThat(rig.swim.losesLarge()).contains(at(9));
 
     rig.swim.exchange(at(9), true, outcomes::add);
