@@ -267,9 +267,11 @@ def restore(lan: Lan, attic: Box, keys: str) -> None:
 
 
 def remove(lan: Lan, attic: Box, keys: str) -> None:
+    soon(serves, attic, "syncthing")
+    attic.sh("pkill -STOP -u cloudy syncthing")  # A module's process that does not end when it is asked to.
     attic.sh("cloudy stack rm page --data; apt-get remove -y -qq cloudy; test -s /etc/cloudy/cloudy.yaml")
     says(attic, ADDITIONS, "^0$")
-    soon(never, attic, "pgrep -u cloudy")
+    never(attic, "pgrep -u cloudy")
     lan.lend_class_archives(attic)
     attic.sh(f"{APT} {PACKAGE}")
     assert attic.sh(NODE_KEYS) == keys
