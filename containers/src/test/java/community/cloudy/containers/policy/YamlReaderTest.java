@@ -49,6 +49,14 @@ final class YamlReaderTest {
     assertThatThrownBy(() -> YamlReader.read("f", text)).isInstanceOf(PolicyException.class);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"ports:\n- [fd00::1]:80:80", "ports: [81, [fd00::1]:80:80]"})
+  void saysThatAnIpv6AddressNeedsQuotes(String text) {
+    assertThatThrownBy(() -> YamlReader.read("f", text))
+        .isInstanceOf(PolicyException.class)
+        .hasMessageContaining("an IPv6 address must be in quotes");
+  }
+
   @Test
   void knowsTheLineOfAKey() {
     Yaml.Fields root = YamlReader.read("f", "a: 1\nb:\n  c: 2\n");

@@ -41,21 +41,12 @@ public final class YamlReader {
       String source, String text, YamlTree.Bounds bounds, Problems problems) {
     // Text from web pages brings blanks that YAML takes for letters.
     String plain = text.replace(NO_BREAK, ' ');
-    List<String> lines = plain.lines().toList();
     try {
       return YamlTree.read(
           source,
           plain,
           bounds,
           fault -> {
-            // Within [a, b], YAML reads [::1]:80 as a key and its value.
-            if (fault.kind() == YamlTree.Kind.KEY_NOT_SINGLE) {
-              Optional<Slip> slip = Slip.unquotedAddress(lines, fault.origin().line() - 1);
-              if (slip.isPresent()) {
-                problems.add(fault.origin(), "not YAML: " + slip.get().words() + ".");
-                throw new Refusal();
-              }
-            }
             problems.add(fault.origin(), words(fault, bounds));
             if (fault.kind() != YamlTree.Kind.KEY_TWICE
                 && fault.kind() != YamlTree.Kind.KEY_NOT_SINGLE) {

@@ -23,6 +23,7 @@ import org.snakeyaml.engine.v2.events.SequenceEndEvent;
 import org.snakeyaml.engine.v2.events.SequenceStartEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ParserException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
@@ -68,22 +69,23 @@ public final class YamlTree {
   private final Consumer<Fault> faults;
 
   private final String source;
+  private final String text;
   private final Iterator<Event> events;
   private final Bounds bounds;
   private final Set<String> tags;
   private final Map<String, Yaml> anchors = new HashMap<>();
   private int values;
   private long unfolded;
+  private boolean hadComplexKey;
 
   private YamlTree(
-      String source,
-      Iterator<Event> events,
-      Bounds bounds,
-      Set<String> tags,
-      Consumer<Fault> faults) {
+      String source, String text, Bounds bounds, Set<String> tags, Consumer<Fault> faults) {
+    LoadSettings settings =
+        LoadSettings.builder().setLabel(source).setCodePointLimit(text.length() + 1).build();
     this.tags = tags;
     this.source = source;
-    this.events = events;
+    this.text = text;
+    this.events = new Parse(settings).parseString(text).iterator();
     this.bounds = bounds;
     this.faults = faults;
   }
@@ -103,11 +105,7 @@ public final class YamlTree {
   /** Returns the same, where a value with one of {@code tags} is an object with the tag as key. */
   public static Optional<Yaml> read(
       String source, String text, Bounds bounds, Set<String> tags, Consumer<Fault> faults) {
-    LoadSettings settings =
-        LoadSettings.builder().setLabel(source).setCodePointLimit(text.length() + 1).build();
-    return new YamlTree(
-            source, new Parse(settings).parseString(text).iterator(), bounds, tags, faults)
-        .document();
+    return new YamlTree(source, text, bounds, tags, faults).document();
   }
 
   /** Returns where a text is no YAML, and why: for the usual slips in the words of a person. */
@@ -224,6 +222,7 @@ public final class YamlTree {
       Yaml key = value(e, depth + 1);
       Yaml value = value(events.next(), depth + 1);
       if (!(key instanceof Yaml.Scalar name)) {
+        refuseUnquotedAddress(e.getStartMark());
         faults.accept(new Fault(Kind.KEY_NOT_SINGLE, key.origin(), key.kind(), key.origin()));
         continue;
       }
@@ -233,6 +232,19 @@ public final class YamlTree {
       }
     }
     return new Yaml.Fields(origin, fields);
+  }
+
+  /**
+   * Within a list in brackets, the parser takes {@code [fd00::1]:80} for a key and its value;
+   * elsewhere it fails. Only the first such key is examined, because that reads the whole text.
+   */
+  private void refuseUnquotedAddress(Optional<Mark> key) {
+    if (!hadComplexKey
+        && key.flatMap(it -> Slip.unquotedAddress(text.lines().toList(), it.getLine()))
+            .isPresent()) {
+      throw new ParserException("found a list as a key", key);
+    }
+    hadComplexKey = true;
   }
 
   private Origin at(Event event) {
