@@ -81,12 +81,7 @@ final class ModulesBinding {
   }
 
   private static String unknown(String name, Plugins plugins) {
-    String hint =
-        plugins
-            .nearest(name)
-            .map(near -> Message.of("key-unknown-near", near))
-            .orElseGet(() -> Spelling.unknownKey(name, plugins.names()))
-            .toString();
+    String hint = Spelling.unknownKey(plugins.nearest(name), plugins.names()).toString();
     StringBuilder text = new StringBuilder(Problem.sentence("services." + name, hint));
     plugins
         .refused()

@@ -25,7 +25,12 @@ public final class Spelling {
 
   /** Returns {@link #unknown} so that it can be translated. */
   public static Message unknownKey(String key, Collection<String> known) {
-    return nearest(key, known)
+    return unknownKey(nearest(key, known), known);
+  }
+
+  /** Returns the same for a caller that has made its own guess. */
+  public static Message unknownKey(Optional<String> guess, Collection<String> known) {
+    return guess
         .map(near -> Message.of("key-unknown-near", near))
         .orElse(
             known.isEmpty()
