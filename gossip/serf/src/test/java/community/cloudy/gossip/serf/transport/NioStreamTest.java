@@ -286,7 +286,7 @@ class NioStreamTest {
     try (Peer a = Peer.on("127.0.0.1")) {
       Endpoint broadcast = new Endpoint(Bytes.wrap(new byte[] {-1, -1, -1, -1}), 9);
       assertThatThrownBy(a.request(broadcast, LengthFramer.message(9, 9), Peer.TIMEOUT)::get)
-          .isInstanceOf(ExecutionException.class);
+          .hasMessageContaining("Network is unreachable");
       assertThat(a.loop.failures()).isZero();
     }
   }
