@@ -115,8 +115,7 @@ public final class FakeCommunity implements Community {
     asked.add("join " + addresses + " " + ignore);
     if (addresses.contains("stranger")) {
       return CompletableFuture.failedFuture(
-          new SerfException(
-              SerfException.Code.UNREACHABLE, "Could not join: stranger: wrong gossip key"));
+          SerfException.joinFailed(List.of("stranger: wrong gossip key"), true));
     }
     return addresses.contains("nowhere")
         ? CompletableFuture.failedFuture(

@@ -164,7 +164,9 @@ final class ApiServerTest {
   }
 
   @Test
-  void saysThatNobodyAnswered() throws IOException {
+  void saysThatNobodyAnsweredAlsoAfterAnotherNodeHadAnotherKey() throws IOException {
+    community.keyWrong(true);
+
     RawHttp.Answer answer = unix.post("/v1/join", "{\"addresses\":[\"nowhere\"]}");
 
     assertThat(answer.status()).isEqualTo(502);
@@ -175,8 +177,6 @@ final class ApiServerTest {
 
   @Test
   void saysHowToGetTheKeyOfANodeThatHasAnother() throws IOException {
-    community.keyWrong(true);
-
     RawHttp.Answer answer = unix.post("/v1/join", "{\"addresses\":[\"stranger\"]}");
 
     assertThat(answer.status()).isEqualTo(502);

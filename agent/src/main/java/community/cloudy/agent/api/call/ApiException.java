@@ -141,6 +141,11 @@ public final class ApiException extends RuntimeException implements Message.Sour
           case BUSY -> ProblemCode.BUSY;
           case BIND, STORAGE -> ProblemCode.FAILED;
         };
-    return Problem.of(code, Message.from(failure));
+    Message why = Message.from(failure);
+    return Problem.of(
+        code,
+        failure.isKeyWrong()
+            ? Message.join(". ", List.of(why, Message.of("doctor-gossip-key-fix")))
+            : why);
   }
 }

@@ -1,17 +1,12 @@
 package community.cloudy.agent.api.community;
 
-import community.cloudy.agent.api.call.ApiException;
 import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.Node;
-import community.cloudy.agent.api.call.Problem;
-import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.invite.Invited;
-import community.cloudy.base.Message;
 import community.cloudy.services.spi.json.Doc;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /** Changes the community. */
 final class CommunityEndpoints {
@@ -40,20 +35,7 @@ final class CommunityEndpoints {
     Invited.refuseAmong(asked.addresses());
     return node.community()
         .join(asked.addresses(), asked.ignoreOldEvents())
-        .thenApply(joined -> Reply.json(new Joined(joined)))
-        .exceptionally(this::refuseJoin);
-  }
-
-  private Reply refuseJoin(Throwable failure) {
-    Problem problem = ApiException.problemOf(failure);
-    if (problem.code() != ProblemCode.UNREACHABLE || !node.community().isKeyWrong()) {
-      throw failure instanceof CompletionException wrapped
-          ? wrapped
-          : new CompletionException(failure);
-    }
-    throw new ApiException(
-        problem.code(),
-        Message.join(". ", List.of(problem.message(), Message.of("doctor-gossip-key-fix"))));
+        .thenApply(joined -> Reply.json(new Joined(joined)));
   }
 
   /** Leaves; the agent stops once the caller has its answer. */

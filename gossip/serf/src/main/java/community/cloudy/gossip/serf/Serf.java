@@ -1,6 +1,5 @@
 package community.cloudy.gossip.serf;
 
-import community.cloudy.gossip.serf.SerfException.Code;
 import community.cloudy.gossip.serf.cluster.Cluster;
 import community.cloudy.gossip.serf.cluster.KeyChange;
 import community.cloudy.gossip.serf.coordinate.Coordinate;
@@ -176,9 +175,7 @@ public final class Serf implements AutoCloseable {
                     done.complete(good);
                   } else {
                     done.completeExceptionally(
-                        new SerfException(
-                            Code.UNREACHABLE,
-                            "Could not join: " + String.join("; ", outcome.failures())));
+                        SerfException.joinFailed(outcome.failures(), outcome.isKeyWrong()));
                   }
                 }));
   }

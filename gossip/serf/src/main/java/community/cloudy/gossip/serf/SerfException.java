@@ -1,10 +1,13 @@
 package community.cloudy.gossip.serf;
 
+import java.util.List;
+
 /** A request to {@link Serf} that could not be carried out; the message says why and what to do. */
 public final class SerfException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final Code code;
+  private boolean isKeyWrong;
 
   /** Why a request was refused. */
   public enum Code {
@@ -36,8 +39,26 @@ public final class SerfException extends RuntimeException {
     this.code = code;
   }
 
+  /**
+   * Creates the failure of a join that no node accepted.
+   *
+   * @param failures each address with its reason
+   * @param isKeyWrong see {@link #isKeyWrong}
+   */
+  public static SerfException joinFailed(List<String> failures, boolean isKeyWrong) {
+    SerfException failure =
+        new SerfException(Code.UNREACHABLE, "Could not join: " + String.join("; ", failures));
+    failure.isKeyWrong = isKeyWrong;
+    return failure;
+  }
+
   /** Returns why the request was refused. */
   public Code code() {
     return code;
+  }
+
+  /** Tells whether this is a failed join in which a node answered with another gossip key. */
+  public boolean isKeyWrong() {
+    return isKeyWrong;
   }
 }

@@ -8,11 +8,17 @@ import java.util.List;
  * @param reached how many answered
  * @param own how many are this node's own
  * @param failures why the others did not, for people
+ * @param isKeyWrong whether one of those has another gossip key
  */
-public record JoinOutcome(int reached, int own, List<String> failures) {
+public record JoinOutcome(int reached, int own, List<String> failures, boolean isKeyWrong) {
   /** Copies the list. */
   public JoinOutcome {
     failures = List.copyOf(failures);
+  }
+
+  /** Makes one in which no node had another key. */
+  public JoinOutcome(int reached, int own, List<String> failures) {
+    this(reached, own, failures, false);
   }
 
   /** Makes one in which no address was the node's own. */

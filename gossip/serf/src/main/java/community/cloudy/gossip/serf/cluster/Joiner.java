@@ -154,7 +154,7 @@ final class Joiner {
 
   private void contact(String target, Resolver.Resolution resolution, Round round) {
     if (resolution.endpoints().isEmpty()) {
-      round.failed(target + ": " + resolution.failure().orElse("no address found"));
+      round.failed(target + ": " + resolution.failure().orElse("no address found"), false);
       return;
     }
     List<Endpoint> others = new ArrayList<>(resolution.endpoints());
@@ -169,7 +169,7 @@ final class Joiner {
               if (outcome.reached() > 0) {
                 round.reached();
               } else {
-                round.failed(String.join(", ", outcome.failures()));
+                round.failed(String.join(", ", outcome.failures()), outcome.isKeyWrong());
               }
             });
     for (Endpoint endpoint : others) {
@@ -177,7 +177,9 @@ final class Joiner {
       swim.exchange(
           endpoint,
           true,
-          failure -> failure.ifPresentOrElse(why -> each.failed(peer + ": " + why), each::reached));
+          failure ->
+              failure.ifPresentOrElse(
+                  why -> each.failed(peer + ": " + why.reason(), why.isKeyWrong()), each::reached));
     }
   }
 
@@ -187,6 +189,7 @@ final class Joiner {
     private int waiting;
     private int reached;
     private int own;
+    private boolean isKeyWrong;
 
     Round(int waiting, Consumer<JoinOutcome> done) {
       this.waiting = waiting;
@@ -204,14 +207,15 @@ final class Joiner {
       finish();
     }
 
-    void failed(String why) {
+    void failed(String why, boolean hasAnotherKey) {
+      isKeyWrong |= hasAnotherKey;
       failures.add(why);
       finish();
     }
 
     private void finish() {
       if (--waiting == 0) {
-        done.accept(new JoinOutcome(reached, own, failures));
+        done.accept(new JoinOutcome(reached, own, failures, isKeyWrong));
       }
     }
   }

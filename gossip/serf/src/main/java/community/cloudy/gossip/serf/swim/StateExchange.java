@@ -115,7 +115,7 @@ final class StateExchange implements Prober.StreamPing {
   }
 
   /** Exchanges states with {@code to}; {@code done} gets the failure, if there was one. */
-  void exchange(Endpoint to, boolean join, Consumer<Optional<String>> done) {
+  void exchange(Endpoint to, boolean join, Consumer<Optional<ExchangeFailure>> done) {
     if (isAlone() && listener.isOnOtherLink(to)) {
       // Peers on the present link get a head start, which saves a move if one of them answers.
       context
@@ -134,7 +134,7 @@ final class StateExchange implements Prober.StreamPing {
    * Lets this node move before it tells its address. If two nodes first told each other addresses
    * that they cannot reach, neither would hear of the other's move.
    */
-  private void pingThenPush(Endpoint to, boolean join, Consumer<Optional<String>> done) {
+  private void pingThenPush(Endpoint to, boolean join, Consumer<Optional<ExchangeFailure>> done) {
     long seqNo = pings.nextSeqNo();
     transport.request(
         to,
@@ -152,7 +152,7 @@ final class StateExchange implements Prober.StreamPing {
           @Override
           public void failed(String reason) {
             context.counters().add(Counter.PUSH_PULLS_FAILED);
-            done.accept(Optional.of(reason));
+            done.accept(Optional.of(ExchangeFailure.of(reason)));
           }
         });
   }
@@ -173,7 +173,7 @@ final class StateExchange implements Prober.StreamPing {
     }
   }
 
-  private void push(Endpoint to, boolean join, Consumer<Optional<String>> done) {
+  private void push(Endpoint to, boolean join, Consumer<Optional<ExchangeFailure>> done) {
     byte[] request = codec.encode(state(join), true);
     transport.request(
         to,
@@ -183,7 +183,7 @@ final class StateExchange implements Prober.StreamPing {
           @Override
           public void reply(byte[] message) {
             passesLarge(to);
-            Optional<String> failure = merge(message);
+            Optional<ExchangeFailure> failure = merge(message);
             if (failure.isEmpty()) {
               report(to);
             }
@@ -194,13 +194,13 @@ final class StateExchange implements Prober.StreamPing {
           public void failed(String reason) {
             passesLarge(to);
             context.counters().add(Counter.PUSH_PULLS_FAILED);
-            done.accept(Optional.of(reason));
+            done.accept(Optional.of(ExchangeFailure.of(reason)));
           }
 
           @Override
           public void stalled(String reason) {
             context.counters().add(Counter.PUSH_PULLS_FAILED);
-            explain(to, reason, why -> done.accept(Optional.of(why)));
+            explain(to, reason, why -> done.accept(Optional.of(ExchangeFailure.of(why))));
           }
         });
   }
@@ -276,7 +276,7 @@ final class StateExchange implements Prober.StreamPing {
     return Optional.empty();
   }
 
-  private Optional<String> merge(byte[] reply) {
+  private Optional<ExchangeFailure> merge(byte[] reply) {
     try {
       Message message = codec.decode(reply, false);
       keyWrong = false;
@@ -286,17 +286,18 @@ final class StateExchange implements Prober.StreamPing {
       }
       context.counters().add(Counter.PUSH_PULLS_FAILED);
       return Optional.of(
-          message instanceof ErrorReply error
-              ? "the peer answered: " + error.text().utf8()
-              : "the peer did not answer with its state");
+          ExchangeFailure.of(
+              message instanceof ErrorReply error
+                  ? "the peer answered: " + error.text().utf8()
+                  : "the peer did not answer with its state"));
     } catch (RefusedStreamException e) {
       keyWrong = true;
       context.counters().add(Counter.PUSH_PULLS_FAILED);
-      return Optional.of("wrong gossip key: " + e.getMessage());
+      return Optional.of(new ExchangeFailure("wrong gossip key: " + e.getMessage(), true));
     } catch (WireException e) {
       context.counters().add(Counter.REJECTED_MALFORMED);
       context.counters().add(Counter.PUSH_PULLS_FAILED);
-      return Optional.of("the peer's answer is malformed: " + e.getMessage());
+      return Optional.of(ExchangeFailure.of("the peer's answer is malformed: " + e.getMessage()));
     }
   }
 

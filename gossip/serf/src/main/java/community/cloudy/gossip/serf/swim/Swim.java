@@ -164,7 +164,7 @@ public final class Swim {
   }
 
   /** Exchanges states with {@code to}; {@code done} gets the failure, if there was one. */
-  public void exchange(Endpoint to, boolean join, Consumer<Optional<String>> done) {
+  public void exchange(Endpoint to, boolean join, Consumer<Optional<ExchangeFailure>> done) {
     exchange.exchange(to, join, done);
   }
 

@@ -12,6 +12,7 @@ import community.cloudy.gossip.serf.transport.Endpoint;
 import community.cloudy.gossip.serf.transport.RecordingTransport.Request;
 import community.cloudy.gossip.serf.wire.Bytes;
 import community.cloudy.gossip.serf.wire.JoinIntent;
+import community.cloudy.gossip.serf.wire.MessageType;
 import community.cloudy.gossip.serf.wire.PushPull;
 import community.cloudy.gossip.serf.wire.PushPullNode;
 import java.util.ArrayList;
@@ -172,6 +173,22 @@ class JoinerTest {
     assertThat(outcomes.get(0).reached()).isEqualTo(1);
     assertThat(outcomes.get(0).failures())
         .containsExactlyInAnyOrder("x: no such host", "c (10.0.0.3:7946): refused");
+  }
+
+  @Test
+  void onlyTheJoinThatMetAnotherKeySaysSo() {
+    ClusterRig rig = new ClusterRig();
+    rig.names.put("b", found(at(2)));
+    List<JoinOutcome> outcomes = new ArrayList<>();
+
+    rig.cluster.join(List.of("b", "x"), false, outcomes::add);
+    rig.time.pass(0);
+    rig.transport.requests.get(0).handler().reply(new byte[] {MessageType.ENCRYPT});
+    rig.cluster.join(List.of("b"), false, outcomes::add);
+    rig.time.pass(0);
+    rig.transport.requests.get(1).handler().failed("refused");
+
+    assertThat(outcomes).extracting(JoinOutcome::isKeyWrong).containsExactly(true, false);
   }
 
   @Test

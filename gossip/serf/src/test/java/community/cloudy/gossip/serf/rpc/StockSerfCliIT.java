@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import community.cloudy.gossip.serf.Serf;
 import community.cloudy.gossip.serf.SerfConfig;
 import community.cloudy.gossip.serf.SerfEvent;
+import community.cloudy.gossip.serf.SerfException;
 import community.cloudy.gossip.serf.host.Ports;
 import community.cloudy.gossip.serf.rpc.StockSerf.Outcome;
 import community.cloudy.gossip.serf.wire.Bytes;
@@ -175,7 +176,8 @@ class StockSerfCliIT {
         assertThat(wrong.join(List.of(address), false))
             .failsWithin(Duration.ofMinutes(1))
             .withThrowableThat()
-            .withMessageContaining("wrong gossip key");
+            .withMessageContaining("wrong gossip key")
+            .matches(it -> ((SerfException) it.getCause()).isKeyWrong());
         assertThat(wrong.isKeyWrong()).isTrue();
       }
     }

@@ -85,7 +85,7 @@ class StateExchangeTest {
 
   @Test
   void mergesTheAnswerItAskedFor() {
-    List<Optional<String>> outcomes = new ArrayList<>();
+    List<Optional<ExchangeFailure>> outcomes = new ArrayList<>();
     rig.swim.exchange(at(9), true, outcomes::add);
     PushPull answer = new PushPull(true, List.of(entry("d", 9, 3, State.ALIVE)), Bytes.utf8("s"));
     handler(0).reply(rig.streams.encode(answer, false));
@@ -95,7 +95,7 @@ class StateExchangeTest {
 
   @Test
   void saysWhyAnExchangeFailed() {
-    List<Optional<String>> outcomes = new ArrayList<>();
+    List<Optional<ExchangeFailure>> outcomes = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
       rig.swim.exchange(at(9), true, outcomes::add);
     }
@@ -103,7 +103,7 @@ class StateExchangeTest {
     handler(1).reply(rig.streams.encode(new ErrorReply(Bytes.utf8("no key")), false));
     handler(2).reply(new byte[] {99});
     assertThat(outcomes)
-        .extracting(Optional::orElseThrow)
+        .extracting(it -> it.orElseThrow().reason())
         .satisfiesExactly(
             why -> assertThat(why).isEqualTo("timed out"),
             why -> assertThat(why).isEqualTo("the peer answered: no key"),
@@ -131,13 +131,14 @@ class StateExchangeTest {
 
   @Test
   void saysThatOnlyLargeMessagesAreLost() {
-    List<Optional<String>> outcomes = new ArrayList<>();
+    List<Optional<ExchangeFailure>> outcomes = new ArrayList<>();
     rig.swim.exchange(at(9), true, outcomes::add);
     handler(0).stalled("no answer in time");
     assertThat(outcomes).isEmpty();
     handler(1)
         .reply(rig.swim.inbound().stream(at(1), rig.transport.requests.get(1).message().array()));
-    assertThat(outcomes.get(0).orElseThrow()).contains("large ones are lost", "tcp_mtu_probing=1");
+    assertThat(outcomes.get(0).orElseThrow().reason())
+        .contains("large ones are lost", "tcp_mtu_probing=1");
     assertThat(rig.swim.losesLarge()).contains(at(9));
 
     rig.swim.exchange(at(9), true, outcomes::add);
@@ -147,11 +148,11 @@ class StateExchangeTest {
 
   @Test
   void aPeerThatAnswersNothingAtAllLosesNoLargeMessages() {
-    List<Optional<String>> outcomes = new ArrayList<>();
+    List<Optional<ExchangeFailure>> outcomes = new ArrayList<>();
     rig.swim.exchange(at(9), true, outcomes::add);
     handler(0).stalled("no answer in time");
     handler(1).stalled("no answer in time either");
-    assertThat(outcomes).containsExactly(Optional.of("no answer in time"));
+    assertThat(outcomes).containsExactly(Optional.of(ExchangeFailure.of("no answer in time")));
     assertThat(rig.swim.losesLarge()).isEmpty();
   }
 
