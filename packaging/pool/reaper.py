@@ -17,6 +17,7 @@ PR_SET_CHILD_SUBREAPER = 36
 TIMED_OUT = 124  # As timeout(1) has it.
 INTERRUPTED = 130
 CLEAN_UP_SECONDS = 60
+LEFTOVER_SECONDS = 5
 
 
 def descendants() -> set[int]:
@@ -30,6 +31,14 @@ def descendants() -> set[int]:
     return found - {os.getpid()}
 
 
+def name_of(pid: int) -> str:
+    """Is empty for a process that is gone."""
+    try:
+        return Path(f"/proc/{pid}/comm").read_text(errors="replace").strip()
+    except OSError:
+        return ""
+
+
 def signal_all(number: int) -> None:
     for pid in descendants():
         with suppress(ProcessLookupError):
@@ -40,7 +49,7 @@ def dump_java_threads() -> None:
     """Java prints them to its own output, before it handles the next signal."""
     for pid in descendants():
         with suppress(OSError):
-            if Path(f"/proc/{pid}/comm").read_bytes() == b"java\n":
+            if name_of(pid) == "java":
                 os.kill(pid, signal.SIGQUIT)
 
 
@@ -68,6 +77,13 @@ def end_all(seconds: int) -> None:
     signal_all(signal.SIGKILL)
 
 
+def end_leftovers() -> None:
+    """A module's program outlives an agent that a test has killed, and would slow down later tests."""
+    if names := sorted(filter(None, map(name_of, descendants()))):
+        print("Ending what was left running:", *names)
+        end_all(LEFTOVER_SECONDS)
+
+
 def main(seconds: int, command: list[str]) -> int:
     ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
     signal.signal(signal.SIGALRM, expire)
@@ -75,7 +91,9 @@ def main(seconds: int, command: list[str]) -> int:
     child = None
     try:
         child = subprocess.Popen(command)
-        return wait_for(child.pid, seconds)
+        code = wait_for(child.pid, seconds)
+        end_leftovers()
+        return code
     except TimeoutError:
         code, reason = TIMED_OUT, f"Stopped, because it did not end within {seconds} seconds."
         dump_java_threads()

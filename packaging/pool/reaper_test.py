@@ -51,6 +51,11 @@ class ReaperTest(unittest.TestCase):
         self.assertEqual(done.returncode, 124)
         self.assertIn("did not end within 1 seconds", done.stdout)
 
+    def test_ends_and_names_what_a_command_leaves_running(self) -> None:
+        leaves = 'sleep 90 & until [ "$(cat /proc/$!/comm)" = sleep ]; do :; done'
+        done = subprocess.run([*REAPER, "600", "sh", "-c", leaves], capture_output=True, text=True)
+        self.assertEqual((done.returncode, done.stdout), (0, "Ending what was left running: sleep\n"))
+
     def test_ctrl_c_ends_detached_processes_and_lets_them_clean_up(self) -> None:
         reaper = started("sh", "-c", DAEMON)
         os.killpg(reaper.pid, signal.SIGINT)
