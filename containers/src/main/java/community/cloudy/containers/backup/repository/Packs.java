@@ -6,15 +6,19 @@ import community.cloudy.gossip.discovery.store.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /** The files of a repository, each of which restic names by the hash of what is in it. */
 public final class Packs {
   private static final List<String> FOLDERS = List.of("data", "index", "snapshots");
+  private static final Duration READABLE_PAUSE = Duration.ofMillis(50);
+  private static final int READABLE_TRIES = 400;
 
   private final Path repository;
   private final Set<Path> before;
@@ -59,8 +63,9 @@ public final class Packs {
   public static List<Path> damaged(List<Path> files) throws IOException {
     List<Path> damaged = new ArrayList<>();
     for (Path file : files) {
-      if (!isWhole(file) && Files.exists(file)) {
-        if (Thread.currentThread().isInterrupted() || !Files.isReadable(file)) {
+      boolean isReadable = awaitReadable(file);
+      if (!(isReadable && isWhole(file)) && Files.exists(file)) {
+        if (Thread.currentThread().isInterrupted() || !isReadable) {
           throw new IOException(file + " was not read");
         }
         damaged.add(file);
@@ -80,6 +85,20 @@ public final class Packs {
       damaged.addAll(damaged(List.of(file)));
     }
     return damaged;
+  }
+
+  /** Restic gives a file its name before the group may read it; another backup may be at that. */
+  private static boolean awaitReadable(Path file) {
+    for (int i = 0; i < READABLE_TRIES; i++) {
+      if (Files.isReadable(file)) {
+        return true;
+      }
+      if (!Files.exists(file) || Thread.currentThread().isInterrupted()) {
+        return false;
+      }
+      LockSupport.parkNanos(READABLE_PAUSE.toNanos());
+    }
+    return false;
   }
 
   private static boolean isWhole(Path file) {
