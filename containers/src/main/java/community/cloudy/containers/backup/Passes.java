@@ -92,6 +92,7 @@ final class Passes implements AutoCloseable {
 
   /** Counts files, refuses devices, and notes what restic does not keep; comes before any pass. */
   void prepare() throws IOException {
+    repository.shareLeftovers(carrier);
     if (!targets.isEmpty()) {
       CompletableFuture<Counting> counted =
           meanwhile(

@@ -48,6 +48,9 @@ final class Repository {
 
   private static final Duration BETWEEN_TIDYING = Duration.ofHours(20);
 
+  /** How many files one command line names; the next backup takes the rest. */
+  private static final int MAX_SHARED = 500;
+
   private final Path folder;
   private final Keeping keeping;
   private final InstantSource clock;
@@ -341,6 +344,23 @@ final class Repository {
     }
     for (Path file : left) {
       Files.deleteIfExists(file);
+    }
+  }
+
+  /** Lets the agent read the file that an interrupted backup saved last, which only root may. */
+  void shareLeftovers(Carrier carrier) {
+    try {
+      List<String> files =
+          Packs.unshared(restic.repository()).stream()
+              .limit(MAX_SHARED)
+              .map(it -> STORE + "/" + folder.relativize(it))
+              .toList();
+      if (!files.isEmpty()) {
+        carrier.run(
+            Stream.concat(Stream.of("chmod", "0440"), files.stream()).toArray(String[]::new));
+      }
+    } catch (IOException e) {
+      LOG.warn("Could not make the files of an interrupted backup readable: {}", e.getMessage());
     }
   }
 

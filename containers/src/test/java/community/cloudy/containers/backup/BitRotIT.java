@@ -15,6 +15,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -181,6 +182,23 @@ final class BitRotIT {
       assertThat(backups.check(old, Progress.NONE).stack())
           .as("the older one healed too")
           .isEqualTo("album");
+    }
+  }
+
+  @Test
+  void theNextBackupSharesWhatAnInterruptedOneLeftToRoot() throws Exception {
+    Exec.run("cp", "-aT", node.saved().toString(), disk.toString());
+    List<Path> left = List.of(largest("data"), largest("index"), largest("snapshots"));
+    for (Path file : left) {
+      Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+    }
+    open();
+
+    save("album");
+
+    for (Path file : left) {
+      assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+          .isEqualTo("r--r-----");
     }
   }
 

@@ -6,6 +6,7 @@ import community.cloudy.gossip.discovery.store.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,10 +27,10 @@ public final class Packs {
   /** Remembers which there are. */
   public Packs(Path repository) throws IOException {
     this.repository = repository;
-    before = all();
+    before = all(repository);
   }
 
-  private Set<Path> all() throws IOException {
+  private static Set<Path> all(Path repository) throws IOException {
     Set<Path> all = new HashSet<>();
     for (String folder : FOLDERS) {
       all.addAll(files(repository, folder));
@@ -54,6 +55,24 @@ public final class Packs {
     return found;
   }
 
+  /**
+   * Returns the files that restic has named, but not given to the group. It does that last, and
+   * only if the group may read the repository's configuration.
+   */
+  public static List<Path> unshared(Path repository) throws IOException {
+    return isUnshared(repository.resolve("config"))
+        ? List.of()
+        : all(repository).stream().filter(Packs::isUnshared).toList();
+  }
+
+  private static boolean isUnshared(Path file) {
+    try {
+      return !Files.getPosixFilePermissions(file).contains(PosixFilePermission.GROUP_READ);
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   /** Returns where the pack of that name lies. */
   public static Path pack(Path repository, String name) {
     return repository.resolve("data").resolve(name.substring(0, 2)).resolve(name);
@@ -76,7 +95,7 @@ public final class Packs {
 
   /** Reads those that came since, and returns which are not what was written. */
   public List<Path> damaged(Progress progress) throws IOException {
-    Set<Path> added = all();
+    Set<Path> added = all(repository);
     added.removeAll(before);
     List<Path> damaged = new ArrayList<>();
     long done = 0;
