@@ -71,9 +71,13 @@ final class InvitationsTest {
     InviteCode code = make();
     refuses(InviteCode.at(code.doors(), new SecureRandom()));
 
+    // The port closes with the last invitation, and then nobody answers at all.
+    now.set(Instant.EPOCH.plus(Duration.ofMinutes(1)));
+    InviteCode later = make();
     now.set(Instant.EPOCH.plus(Duration.ofHours(1)));
     refuses(code);
-    assertThat(invitations.list()).isEmpty();
+    assertThat(invitations.list()).hasSize(1);
+    assertThat(invitations.has(later)).isTrue();
   }
 
   @Test
