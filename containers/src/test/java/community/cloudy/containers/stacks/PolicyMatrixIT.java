@@ -391,7 +391,8 @@ final class PolicyMatrixIT {
                 "common/base.yaml", "services: {base: {image: b, hostname: here}}\n"));
 
     assertThat(resolved.refusals()).isEmpty();
-    assertThat(resolved.text())
+    // Compose 2 writes a mount's source and target as two keys.
+    assertThat(resolved.text().replaceAll("\"\\s+\"target\": \"", ":"))
         .contains("films:7", "noir", "here")
         .contains(compose.folder() + "/media/data:/data", compose.folder() + "/shared:/shared")
         .contains(compose.folder() + "/media/secrets/key");
