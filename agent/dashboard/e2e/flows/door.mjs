@@ -356,7 +356,12 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
     await button(names, outside.open).click();
     await names.getByText(outside.waits).waitFor();
     await goTo(page, '');
-    await page.getByText(relay.wish('attic')).waitFor();
+    // Warnings that earlier tests have caused may push the request under "more".
+    const more = page.locator('.near').getByRole('button', { name: /\d more/ });
+    await until('the home page shows the request', async () => {
+      if (await more.isVisible()) await more.click();
+      return page.getByText(relay.wish('attic')).isVisible();
+    });
     await goTo(page, 'modules/relay');
     await button(page, relay.allow).waitFor();
     await looked(page, 'modules/relay', 'phone');
