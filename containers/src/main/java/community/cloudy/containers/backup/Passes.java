@@ -6,6 +6,7 @@ import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.backup.repository.Packs;
 import community.cloudy.containers.backup.repository.Restic;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.Counting;
@@ -91,8 +92,8 @@ final class Passes implements AutoCloseable {
   }
 
   /** Counts files, refuses devices, and notes what restic does not keep; comes before any pass. */
-  void prepare() throws IOException {
-    repository.shareLeftovers(carrier);
+  void prepare(Packs packs) throws IOException {
+    repository.shareLeftovers(packs, carrier);
     if (!targets.isEmpty()) {
       CompletableFuture<Counting> counted =
           meanwhile(

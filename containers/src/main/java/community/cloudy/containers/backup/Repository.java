@@ -348,10 +348,10 @@ final class Repository {
   }
 
   /** Lets the agent read the file that an interrupted backup saved last, which only root may. */
-  void shareLeftovers(Carrier carrier) {
+  void shareLeftovers(Packs packs, Carrier carrier) {
     try {
       List<String> files =
-          Packs.unshared(restic.repository()).stream()
+          packs.unshared().stream()
               .limit(MAX_SHARED)
               .map(it -> STORE + "/" + folder.relativize(it))
               .toList();

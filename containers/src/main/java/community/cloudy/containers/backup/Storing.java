@@ -35,7 +35,7 @@ record Storing(
           Packs packs = new Packs(repository.restic().repository());
           Snapshot made;
           try (Stage stage = new Stage(repository.room("stage"))) {
-            made = save(what, stage, silence, taken, watched);
+            made = save(what, stage, packs, silence, taken, watched);
           }
           repository.verify(made, packs, progress);
           return made.saved().orElseThrow();
@@ -43,7 +43,12 @@ record Storing(
   }
 
   private Snapshot save(
-      Content what, Stage stage, Quiescing silence, Predicate<String> taken, Progress progress)
+      Content what,
+      Stage stage,
+      Packs packs,
+      Quiescing silence,
+      Predicate<String> taken,
+      Progress progress)
       throws IOException {
     List<Manifest.LeftOut> leftOut = new ArrayList<>(what.leftOut(engine, stacks));
     List<Manifest.Part> files = what.writeFiles(stage);
@@ -52,7 +57,7 @@ record Storing(
             .write(what, stage, () -> floor.room(stage.folder()), leftOut, progress);
     Path pipes = stacks.work();
     try (Passes passes = new Passes(repository, what, stage, engine, pipes, progress)) {
-      passes.prepare();
+      passes.prepare(packs);
       // Before a rollback the app is down already, and a first pass would only prolong that.
       // But a pass that stores lost parts again ends as if it could not read those files.
       Optional<Snapshot> first =

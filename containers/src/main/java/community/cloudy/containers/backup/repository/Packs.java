@@ -27,10 +27,10 @@ public final class Packs {
   /** Remembers which there are. */
   public Packs(Path repository) throws IOException {
     this.repository = repository;
-    before = all(repository);
+    before = all();
   }
 
-  private static Set<Path> all(Path repository) throws IOException {
+  private Set<Path> all() throws IOException {
     Set<Path> all = new HashSet<>();
     for (String folder : FOLDERS) {
       all.addAll(files(repository, folder));
@@ -56,13 +56,13 @@ public final class Packs {
   }
 
   /**
-   * Returns the files that restic has named, but not given to the group. It does that last, and
-   * only if the group may read the repository's configuration.
+   * Returns the remembered files that restic has named, but not given to the group. It does that
+   * last, and only if the group may read the repository's configuration.
    */
-  public static List<Path> unshared(Path repository) throws IOException {
+  public List<Path> unshared() {
     return isUnshared(repository.resolve("config"))
         ? List.of()
-        : all(repository).stream().filter(Packs::isUnshared).toList();
+        : before.stream().filter(Packs::isUnshared).toList();
   }
 
   private static boolean isUnshared(Path file) {
@@ -95,7 +95,7 @@ public final class Packs {
 
   /** Reads those that came since, and returns which are not what was written. */
   public List<Path> damaged(Progress progress) throws IOException {
-    Set<Path> added = all(repository);
+    Set<Path> added = all();
     added.removeAll(before);
     List<Path> damaged = new ArrayList<>();
     long done = 0;
