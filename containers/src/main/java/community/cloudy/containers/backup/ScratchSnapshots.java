@@ -55,6 +55,7 @@ final class ScratchSnapshots implements AutoCloseable {
    */
   String take(Carrier carrier, String stack, boolean reread, Progress progress) throws IOException {
     Packs packs = new Packs(repository.restic().repository());
+    repository.shareLeftovers(packs, carrier);
     String name =
         Passes.pass(
                 repository,

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.repository.Packs;
 import community.cloudy.containers.backup.repository.Restic;
+import community.cloudy.containers.data.Place;
 import community.cloudy.gossip.discovery.store.Sha256;
 import community.cloudy.gossip.serf.host.Exec;
 import java.io.ByteArrayInputStream;
@@ -185,8 +186,9 @@ final class BitRotIT {
     }
   }
 
-  @Test
-  void theNextBackupSharesWhatAnInterruptedOneLeftToRoot() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"backup", "comparison"})
+  void theNextSnapshotSharesWhatAnInterruptedOneLeftToRoot(String kind) throws Exception {
     Exec.run("cp", "-aT", node.saved().toString(), disk.toString());
     List<Path> left = List.of(largest("data"), largest("index"), largest("snapshots"));
     for (Path file : left) {
@@ -194,7 +196,22 @@ final class BitRotIT {
     }
     open();
 
-    save("album");
+    if (kind.equals("backup")) {
+      save("album");
+    } else {
+      List<Place> places = List.of(Place.folder("pics", pictures("album").toString()));
+      try (Opened backup = backups.open(old)) {
+        DataRestore restore =
+            DataRestore.of(
+                node.engine(),
+                node.stacks().work(),
+                backup,
+                places,
+                Optional.empty(),
+                Progress.NONE);
+        assertThat(restore.isUnchanged()).isTrue();
+      }
+    }
 
     for (Path file : left) {
       assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
