@@ -7,7 +7,7 @@ public final class SerfException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final Code code;
-  private boolean isKeyWrong;
+  private final boolean isKeyWrong;
 
   /** Why a request was refused. */
   public enum Code {
@@ -29,14 +29,20 @@ public final class SerfException extends RuntimeException {
 
   /** Creates one; {@code message} is for people. */
   public SerfException(Code code, String message) {
-    super(message);
-    this.code = code;
+    this(code, message, false);
   }
 
   /** Creates one with the failure that caused it. */
   public SerfException(Code code, String message, Throwable cause) {
     super(message, cause);
     this.code = code;
+    isKeyWrong = false;
+  }
+
+  private SerfException(Code code, String message, boolean isKeyWrong) {
+    super(message);
+    this.code = code;
+    this.isKeyWrong = isKeyWrong;
   }
 
   /**
@@ -46,10 +52,8 @@ public final class SerfException extends RuntimeException {
    * @param isKeyWrong see {@link #isKeyWrong}
    */
   public static SerfException joinFailed(List<String> failures, boolean isKeyWrong) {
-    SerfException failure =
-        new SerfException(Code.UNREACHABLE, "Could not join: " + String.join("; ", failures));
-    failure.isKeyWrong = isKeyWrong;
-    return failure;
+    return new SerfException(
+        Code.UNREACHABLE, "Could not join: " + String.join("; ", failures), isKeyWrong);
   }
 
   /** Returns why the request was refused. */
