@@ -118,6 +118,11 @@ export function card(page, title) {
   return page.getByRole('region', { name: title, exact: true });
 }
 
+/** The button that shows the home page's further lines. */
+export function moreButton(within) {
+  return within.getByRole('button', { name: /\d more/ });
+}
+
 /** The row of a table or list that holds a text. */
 export function row(within, text) {
   return within.locator('tr, li').filter({ hasText: text });

@@ -3,7 +3,18 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { before, describe, it } from 'node:test';
-import { button, card, field, goTo, person, row, signIn, sure, visit } from '../browser.mjs';
+import {
+  button,
+  card,
+  field,
+  goTo,
+  moreButton,
+  person,
+  row,
+  signIn,
+  sure,
+  visit,
+} from '../browser.mjs';
 import { run, until } from '../community.mjs';
 import { apply, openSettings, turnOn } from '../forms.mjs';
 import { webServer } from '../parts.mjs';
@@ -357,7 +368,7 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
     await names.getByText(outside.waits).waitFor();
     await goTo(page, '');
     // Warnings that earlier tests have caused may push the request under "more".
-    const more = page.locator('.near').getByRole('button', { name: /\d more/ });
+    const more = moreButton(page.locator('.near'));
     await until('the home page shows the request', async () => {
       if (await more.isVisible()) await more.click();
       return page.getByText(relay.wish('attic')).isVisible();

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { before, describe, it } from 'node:test';
-import { button, card, field, row } from '../browser.mjs';
+import { button, card, field, moreButton, row } from '../browser.mjs';
 import { run, until } from '../community.mjs';
 import { modulesOn, savedApp } from '../filled.mjs';
 import { count } from '../hands.mjs';
@@ -175,7 +175,7 @@ const TASKS = {
     3,
     async (hand, page) => {
       const update = button(page, t.overview.updateAll);
-      const more = page.locator('.near').getByRole('button', { name: /\d more/ });
+      const more = moreButton(page.locator('.near'));
       // The doctor's lines come last, and may push the button under "more".
       await page
         .locator('.near')
@@ -341,7 +341,7 @@ describe('tasks of now and then', { skip: IMAGE ? false : 'needs a container eng
       .getByText(/^Backup|Album/)
       .first()
       .waitFor();
-    const more = needs.getByRole('button', { name: /\d more/ });
+    const more = moreButton(needs);
     if (await more.isVisible()) await more.click();
     await needs.getByText('nobody-yet').waitFor();
     assert.doesNotMatch(await page.getByRole('main').innerText(), /container-|recipes/);
