@@ -20,7 +20,7 @@ final class NameClaim {
   private static final int PINGS = 4;
   private static final long LOOK_AGAIN = SECONDS.toNanos(30);
 
-  /** Who is heard of again so soon after a farewell in its name is there, but out of reach. */
+  /** Who refutes a farewell in its name within this time is there, but out of reach. */
   private static final long FAREWELL_HOLDS = MINUTES.toNanos(2);
 
   private final Swim swim;
@@ -95,7 +95,8 @@ final class NameClaim {
 
   private void silent(Endpoint elsewhere) {
     long now = scheduler.nanoTime();
-    if (elsewhere.equals(former) && now - since < FAREWELL_HOLDS) {
+    // A member that missed the farewell repeats the old address too, but with an old incarnation.
+    if (elsewhere.equals(former) && now - since < FAREWELL_HOLDS && swim.wasFarewellRefuted()) {
       vote.call(elsewhere);
       return;
     }

@@ -20,6 +20,7 @@ final class Relocation {
   private final BroadcastQueue queue;
   private final SwimDelegate delegate;
   private long known;
+  private long farewellIncarnation;
   private boolean running;
   private boolean stopped;
 
@@ -40,6 +41,11 @@ final class Relocation {
     known = Math.max(known, incarnation);
   }
 
+  /** Tells whether this node's name was claimed with a later incarnation than its last farewell. */
+  boolean wasRefuted() {
+    return known > farewellIncarnation;
+  }
+
   /** Begins, unless it is under way; {@code done} runs once the new address was told. */
   void start(Endpoint former, Runnable done) {
     if (running || stopped) {
@@ -53,7 +59,8 @@ final class Relocation {
   }
 
   private void sayFarewell(Runnable done) {
-    Dead farewell = new Dead(self.incarnation, self.name(), self.name());
+    farewellIncarnation = self.incarnation;
+    Dead farewell = new Dead(farewellIncarnation, self.name(), self.name());
     queue.replace(self.name(), farewell.encode(), null);
     after(
         ROUNDS_TO_SPREAD,

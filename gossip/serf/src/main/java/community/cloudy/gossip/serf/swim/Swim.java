@@ -238,6 +238,11 @@ public final class Swim {
     relocation.start(former, done);
   }
 
+  /** Tells whether another node has refuted the farewell of the last {@link #relocate}. */
+  public boolean wasFarewellRefuted() {
+    return relocation.wasRefuted();
+  }
+
   /** Moves this node to another address of its host; see {@link #relocate}. */
   public void move(Endpoint to, Runnable done) {
     Endpoint former = self.endpoint;

@@ -12,6 +12,7 @@ import community.cloudy.gossip.serf.transport.Endpoint;
 import community.cloudy.gossip.serf.wire.Alive;
 import community.cloudy.gossip.serf.wire.Bytes;
 import community.cloudy.gossip.serf.wire.ConflictResponse;
+import community.cloudy.gossip.serf.wire.Dead;
 import community.cloudy.gossip.serf.wire.QueryMessage;
 import community.cloudy.gossip.serf.wire.QueryResponse;
 import community.cloudy.gossip.serf.wire.SerfMessage;
@@ -20,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who keeps a name that two nodes claim (WIRE.md: Internal queries). */
 class ConflictVoteTest {
@@ -71,6 +74,23 @@ class ConflictVoteTest {
         .filteredOn(Alive.class::isInstance)
         .map(alive -> (Alive) alive)
         .anyMatch(a -> a.incarnation() == 11 && a.address().equals(at(1).address()));
+  }
+
+  /** The farewell from the silent address has incarnation 10: only a rival can go beyond it. */
+  @ParameterizedTest
+  @CsvSource({"9, false", "10, false", "11, true"})
+  void aSilentAddressIsVotedOnOnlyIfTheFarewellWasRefuted(long incarnation, boolean isVotedOn) {
+    rig.silent.add(at(66));
+    rig.hear(at(2), alive("self", 66, 9));
+    rig.time.pass(SECONDS.toNanos(8));
+    rig.rest();
+
+    rig.hear(at(3), alive("self", 66, incarnation));
+
+    assertThat(!rig.said(QueryMessage.class, 5000).isEmpty()).isEqualTo(isVotedOn);
+    assertThat(rig.transport.sent.stream().anyMatch(sent -> sent.message() instanceof Dead))
+        .as("the farewell is repeated")
+        .isNotEqualTo(isVotedOn);
   }
 
   @Test
