@@ -49,6 +49,9 @@ final class Disks {
   /** By stack, the disks that were read-only when they were last seen. */
   private final Map<String, Set<Path>> readOnly = new ConcurrentHashMap<>();
 
+  /** When each disk went missing under a running stack, until it is back. */
+  private final Map<Path, Instant> losses = new ConcurrentHashMap<>();
+
   private final Map<Path, Instant> drops = new ConcurrentHashMap<>();
 
   /**
@@ -159,8 +162,12 @@ final class Disks {
   private boolean hasDropped(
       String name, Path disk, List<Mounted> mounts, BooleanSupplier isRunning) {
     Set<String> now = devicesAt(disk, mounts);
-    if (now.isEmpty()
-        || !Collections.disjoint(known(name).computeIfAbsent(disk, any -> now), now)) {
+    if (now.isEmpty()) {
+      noteLoss(name, disk, isRunning);
+      return false;
+    }
+    Optional.ofNullable(losses.remove(disk)).ifPresent(at -> drops.put(disk, at));
+    if (!Collections.disjoint(known(name).computeIfAbsent(disk, any -> now), now)) {
       return false;
     } else if (isRunning.getAsBoolean()) {
       drops.put(disk, Instant.now().truncatedTo(ChronoUnit.SECONDS));
@@ -168,6 +175,17 @@ final class Disks {
     }
     known(name).put(disk, now);
     return false;
+  }
+
+  /** The stack is about to be stopped, so only now can one see whether it was running. */
+  private void noteLoss(String name, Path disk, BooleanSupplier isRunning) {
+    if (known(name).getOrDefault(disk, Set.of()).isEmpty()) {
+      return;
+    }
+    if (isRunning.getAsBoolean()) {
+      losses.putIfAbsent(disk, Instant.now().truncatedTo(ChronoUnit.SECONDS));
+    }
+    known(name).put(disk, Set.of());
   }
 
   private boolean isWritableAgain(

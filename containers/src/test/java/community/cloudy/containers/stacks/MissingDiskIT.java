@@ -21,6 +21,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A stack whose folder is on a disk of its own, which goes and comes back. */
 final class MissingDiskIT {
@@ -80,6 +82,38 @@ final class MissingDiskIT {
       rig.stacks.up("album", true, Progress.NONE);
       assertThat(rig.stacks.data("album").others()).as("moved there").hasSize(1);
       rig.removeAll();
+    }
+  }
+
+  @ParameterizedTest(name = "running: {0}")
+  @ValueSource(booleans = {true, false})
+  void reportsADiskThatWasSeenMissingOnlyIfItsAppWasRunning(boolean isRunning) throws Exception {
+    Dockerd.needed();
+    Path disk = Files.createDirectories(temp.resolve("loose-" + isRunning));
+    mount(disk);
+    try (Dockerd dockerd = Dockerd.shared();
+        StacksRig rig = new StacksRig(dockerd.socket(), temp.resolve("stacks-" + isRunning))) {
+      rig.stacks.grant("films", Grant.parse("bind:" + disk), "ana");
+      StackFiles files = StacksRig.sleeper("one", "volumes: [\"%s:/films\"]".formatted(disk));
+      rig.stacks.create("films", files, "ana", Progress.NONE);
+      if (!isRunning) {
+        rig.stacks.down("films", Progress.NONE);
+      }
+
+      unmount(disk);
+      rig.stacks.restore();
+      Set<Path> whileMissing = rig.stacks.queries().droppedDisks().keySet();
+      mount(disk);
+      rig.stacks.restore();
+      Set<Path> onceBack = rig.stacks.queries().droppedDisks().keySet();
+      String running = dockerd.docker("ps", "-q");
+      rig.removeAll();
+
+      assertThat(whileMissing).as("the report says that the app was restarted").isEmpty();
+      assertThat(onceBack).isEqualTo(isRunning ? Set.of(disk) : Set.of());
+      assertThat(!running.isEmpty()).isEqualTo(isRunning);
+    } finally {
+      unmount(disk);
     }
   }
 
