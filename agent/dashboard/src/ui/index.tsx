@@ -251,6 +251,7 @@ export function Button({ kind, icon, onClick, disabled, children, ...rest }: But
         class={`button ${kind ?? ''}`}
         disabled={disabled ?? false}
         aria-busy={busy}
+        aria-disabled={busy || undefined}
         onClick={onClick ? () => void click() : undefined}
       >
         {icon && <Icon name={icon} />}
