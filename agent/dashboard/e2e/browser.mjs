@@ -156,8 +156,6 @@ export async function sure(page, pressed, action, loses) {
 
 /** Returns what axe-core finds wrong, in a line each. */
 export async function audit(page) {
-  // A busy button is dimmed like a disabled one, which axe would report as low contrast.
-  await page.locator('.button[aria-busy=true]:visible').first().waitFor({ state: 'detached' });
   // It stays until the page is loaded anew, and what is well is only counted.
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(AXE);
   const run = () =>
