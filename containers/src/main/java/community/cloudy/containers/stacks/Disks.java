@@ -49,8 +49,8 @@ final class Disks {
   /** By stack, the disks that were read-only when they were last seen. */
   private final Map<String, Set<Path>> readOnly = new ConcurrentHashMap<>();
 
-  /** When each disk went missing under a running stack, until it is back. */
-  private final Map<Path, Instant> losses = new ConcurrentHashMap<>();
+  /** By stack, when each disk went missing while the stack was running, until it is back. */
+  private final Map<String, Map<Path, Instant>> losses = new ConcurrentHashMap<>();
 
   private final Map<Path, Instant> drops = new ConcurrentHashMap<>();
 
@@ -166,7 +166,7 @@ final class Disks {
       noteLoss(name, disk, isRunning);
       return false;
     }
-    Optional.ofNullable(losses.remove(disk)).ifPresent(at -> drops.put(disk, at));
+    Optional.ofNullable(lost(name).remove(disk)).ifPresent(at -> drops.put(disk, at));
     if (!Collections.disjoint(known(name).computeIfAbsent(disk, any -> now), now)) {
       return false;
     } else if (isRunning.getAsBoolean()) {
@@ -183,7 +183,7 @@ final class Disks {
       return;
     }
     if (isRunning.getAsBoolean()) {
-      losses.putIfAbsent(disk, Instant.now().truncatedTo(ChronoUnit.SECONDS));
+      lost(name).putIfAbsent(disk, Instant.now().truncatedTo(ChronoUnit.SECONDS));
     }
     known(name).put(disk, Set.of());
   }
@@ -203,6 +203,10 @@ final class Disks {
 
   private Map<Path, Set<String>> known(String name) {
     return devices.computeIfAbsent(name, any -> new ConcurrentHashMap<>());
+  }
+
+  private Map<Path, Instant> lost(String name) {
+    return losses.computeIfAbsent(name, any -> new ConcurrentHashMap<>());
   }
 
   /** An automount point has two, of which one stays. */
@@ -231,6 +235,7 @@ final class Disks {
     try {
       devices.remove(name);
       readOnly.remove(name);
+      losses.remove(name);
       Files.deleteIfExists(store.disks(name));
     } catch (IOException e) {
       throw new StackException(

@@ -254,6 +254,7 @@ final class EngineActions implements StackActions {
       new StackData(left, List.of()).remove(engine, store.journal(name).adopted().isEmpty());
     }
     store.remove(name, keepsData, clock.instant());
+    applied.disks().forget(name);
     if (!keepsData) {
       store.access().removed(name);
     }
@@ -272,6 +273,7 @@ final class EngineActions implements StackActions {
     StackFolder folder = store.folder(name, journal);
     boolean plain = !folder.holdsMoreThan(applied.current(name, journal).content().keySet());
     store.forget(name);
+    applied.disks().forget(name);
     if (plain && journal.adopted().isEmpty()) {
       folder.delete();
     }

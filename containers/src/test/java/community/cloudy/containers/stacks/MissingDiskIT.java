@@ -117,6 +117,33 @@ final class MissingDiskIT {
     }
   }
 
+  @Test
+  void doesNotReportTheDisconnectionOfARemovedAppForTheNextAppOnThatDisk() throws Exception {
+    Dockerd.needed();
+    Path disk = Files.createDirectories(temp.resolve("reused"));
+    mount(disk);
+    try (Dockerd dockerd = Dockerd.shared();
+        StacksRig rig = new StacksRig(dockerd.socket(), temp.resolve("stacks-reused"))) {
+      StackFiles files = StacksRig.sleeper("one", "volumes: [\"%s:/music\"]".formatted(disk));
+      rig.stacks.grant("music", Grant.parse("bind:" + disk), "ana");
+      rig.stacks.create("music", files, "ana", Progress.NONE);
+      unmount(disk);
+      rig.stacks.restore();
+      rig.removeAll();
+
+      mount(disk);
+      rig.stacks.grant("music", Grant.parse("bind:" + disk), "ana");
+      rig.stacks.create("music", files, "ana", Progress.NONE);
+      rig.stacks.restore();
+      Set<Path> reported = rig.stacks.queries().droppedDisks().keySet();
+      rig.removeAll();
+
+      assertThat(reported).isEmpty();
+    } finally {
+      unmount(disk);
+    }
+  }
+
   /** A power cut can come at any time, and Docker would then start it before its disk is there. */
   @Test
   void isNeverLeftToDockerAndYetGetsSeveralTriesAtItsStart() throws Exception {
