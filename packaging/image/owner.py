@@ -45,6 +45,10 @@ class Owner:
             begun = [it for it in self.jobs() if it["id"] not in before and it["by"] == who]
             require("it has succeeded", begun and all(it["state"] == "done" for it in begun), begun)
 
+    def module(self, *words: str) -> None:
+        """Repeats the command, which is safe: under emulation a module's start can outlast its timeout."""
+        until(f"'module {' '.join(words)}' succeeds", lambda: self.cloudy("module", *words), PATIENCE)
+
     def jobs(self) -> Any:
         return self.box.api("jobs")["jobs"]
 
@@ -72,9 +76,9 @@ class Owner:
 
     def turn_on_https(self) -> None:
         root = ["--password-file", str(self.secret)]
-        self.cloudy("module", "enable", "bind")
-        self.cloudy("module", "enable", "web")
-        self.cloudy("module", "config", "web", "trusted=true")
+        self.module("enable", "bind")
+        self.module("enable", "web")
+        self.module("config", "web", "trusted=true")
         self.cloudy("web", "root", "create", self.box.folder / "root.p12", *root)
         sign = ["web", "sign", self.name, "--root", str(self.box.folder / "root.p12"), *root]
         until("the box is signed", lambda: self.cloudy(*sign), PATIENCE)
@@ -119,7 +123,7 @@ class Owner:
                 and "reaches" not in limits, limits)
 
     def back_up(self) -> None:
-        self.cloudy("module", "enable", "copies")
+        self.module("enable", "copies")
         self.job("backup", "create", APP.name)
         self.cloudy("copies", "add", "usb", "/media/cloudy/Backups")
         self.job("copies", "now")
