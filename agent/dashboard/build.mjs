@@ -63,6 +63,10 @@ const rooms = {
   },
 };
 
+// An alias is resolved from this folder. Without one, a module's page would get its library from any
+// node_modules above the checkout, and a second copy of Preact breaks that page.
+const libraries = Object.keys(JSON.parse(readFileSync('package.json', 'utf8')).dependencies);
+
 const { build } = await import('esbuild');
 const { metafile, outputFiles } = await build({
   entryPoints: ['src/main.tsx', 'src/style.css'],
@@ -71,8 +75,7 @@ const { metafile, outputFiles } = await build({
   chunkNames: 'assets/[name]-[hash]',
   bundle: true,
   plugins: [rooms],
-  alias: { cloudy: './src' },
-  nodePaths: ['node_modules'],
+  alias: { cloudy: './src', ...Object.fromEntries(libraries.map((name) => [name, name])) },
   // With the paths that the type checker needs there would be two of each library.
   tsconfigRaw: { compilerOptions: { strict: true, useDefineForClassFields: false } },
   splitting: true,
