@@ -260,17 +260,8 @@ const STEPS = {
     await field(page, t.web.passphrase).fill(PASSWORD);
     await field(page, t.web.again).fill(PASSWORD);
     await save(button(page, t.web.make), 'root.p12');
-    // While the DNS server starts, a notice may replace the routers' steps, which closes the open one.
-    const [forward, rebind] = await until(
-      'the steps for OpenWrt are open',
-      async () => {
-        await page.getByText('OpenWrt').click();
-        const values = await page.locator('details details[open] code').allTextContents();
-        return values.length > 0 && values;
-      },
-      PATIENCE,
-    );
-    count('OpenWrt');
+    await press(page.getByText('OpenWrt'));
+    const [forward, rebind] = await page.locator('details details[open] code').allTextContents();
     writeFileSync('forward', forward);
     writeFileSync('rebind', rebind);
     await isOpen(t.device.https);

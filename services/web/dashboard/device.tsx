@@ -55,16 +55,27 @@ export function ThisDevice({ url, works }: { url: string; works: boolean | undef
   );
 }
 
-function Router({ zone, address }: Setup) {
+/** A router that asks a DNS server which does not answer leaves its devices without names. */
+function Router(setup: Setup) {
   const t = device();
-  const modules = useLive<{ modules: Module[] }>('/v1/modules', ['module']).value?.modules;
-  if (modules?.some((one) => one.id === 'bind' && !one.serving)) {
-    return (
-      <p>
-        {t.noDns} <Way to={['modules', 'bind']} word={t.toDns} />
-      </p>
-    );
-  }
+  const live = useLive<{ modules: Module[] }>('/v1/modules', ['module']);
+  return (
+    <Await live={live}>
+      {({ modules }) =>
+        modules.some((one) => one.id === 'bind' && !one.serving) ? (
+          <p>
+            {t.noDns} <Way to={['modules', 'bind']} word={t.toDns} />
+          </p>
+        ) : (
+          <RouterSteps {...setup} />
+        )
+      }
+    </Await>
+  );
+}
+
+function RouterSteps({ zone, address }: Setup) {
+  const t = device();
   const routers: Record<string, [how: string, value: string][]> = {
     OpenWrt: [
       [t.openWrt, `/${zone}/${address}`],

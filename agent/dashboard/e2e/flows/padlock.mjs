@@ -82,4 +82,29 @@ describe('A padlock', { skip: existsSync('/usr/bin/caddy') ? false : 'needs cadd
       await browser.close();
     }
   });
+
+  it("shows a router's steps only once the DNS server is known to answer", async () => {
+    const t = words('en').device;
+    const browser = await launch(['--host-resolver-rules=MAP *.cloudy.internal ~NOTFOUND']);
+    try {
+      for (const serving of [false, true]) {
+        const page = await visit(browser, stage.attic);
+        const json = await stage.attic.get('/v1/modules');
+        json.modules.find(({ id }) => id === 'bind').serving = serving;
+        let answer;
+        const answered = new Promise((resolve) => (answer = resolve));
+        await page.route('**/v1/modules', (route) => answered.then(() => route.fulfill({ json })));
+        // Not by goTo, which waits until everything has loaded.
+        await page.evaluate(() => void (location.hash = '#/modules/web'));
+        await page.getByText(t.privateDns).waitFor();
+        const steps = page.getByText('OpenWrt');
+        assert.equal(await steps.count(), 0);
+        answer();
+        await (serving ? steps : page.getByText(t.noDns)).waitFor();
+        assert.equal(await steps.count(), serving ? 1 : 0);
+      }
+    } finally {
+      await browser.close();
+    }
+  });
 });
