@@ -150,6 +150,24 @@ describe('people who are invited', () => {
     await user.getByText(t.roles.operator).waitFor();
     await closed(page);
   });
+
+  it('are told where to use their code only once that is known', async () => {
+    const t = words('en').people;
+    const page = await open({ at: 'people/users' });
+    let answer;
+    const answered = new Promise((resolve) => (answer = resolve));
+    await page.route('**/v1/modules', (route) => answered.then(() => route.continue()));
+    const invitation = card(page, t.invite);
+    await button(invitation, t.invite).click();
+    await invitation.locator('code.invitation').waitFor();
+    const where = invitation.getByText(t.goodOnce('|').split('|')[0]);
+    assert.equal(await where.count(), 0);
+    answer();
+    await where.waitFor();
+    await button(invitation, t.withdraw).click();
+    await where.waitFor({ state: 'detached' });
+    await closed(page);
+  });
 });
 
 describe(

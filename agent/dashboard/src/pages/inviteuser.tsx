@@ -1,8 +1,9 @@
 /** Invites people to choose a name and a password of their own, or another password. */
 import { useRef, useState } from 'preact/hooks';
 import { call, path } from '../api';
+import { common } from '../common.lang';
 import { moment } from '../i18n';
-import { useLive } from '../live';
+import { type Live, useLive } from '../live';
 import { link } from '../router';
 import type { Role } from '../session';
 import type { Module, UserInvitation, UserInvited } from '../types';
@@ -16,18 +17,24 @@ export const invite = (body: { login?: string; role?: Role }) =>
 /** Whether other machines can open the address that this page has. */
 const isForOthers = !/^(localhost|127\.|\[::1\])/.test(location.hostname);
 
+const isLoading = ({ value, error }: Live<unknown>) => value === undefined && error === undefined;
+
 /** Where people sign in on the home network, if apps open there. */
-function useHome(wanted: boolean): string | undefined {
-  const modules = useLive<{ modules: Module[] }>(wanted ? '/v1/modules' : undefined).value?.modules;
-  const runs = modules?.some(({ id, phase }) => id === 'web' && phase === 'running');
-  return useLive<{ home?: string }>(runs ? '/v1/modules/web/certificate' : undefined).value?.home;
+function useHome(wanted: boolean): { home: string | undefined; loading: boolean } {
+  const list = useLive<{ modules: Module[] }>(wanted ? '/v1/modules' : undefined);
+  const runs = list.value?.modules.some(({ id, phase }) => id === 'web' && phase === 'running');
+  const certificate = useLive<{ home?: string }>(runs ? '/v1/modules/web/certificate' : undefined);
+  return {
+    home: certificate.value?.home,
+    loading: wanted && isLoading(runs ? certificate : list),
+  };
 }
 
 /** What is sent to them, or read out. `page` is where it opens, if not at this address. */
 export function Invited({ invited, page }: { invited: UserInvited; page?: string | undefined }) {
   const t = people();
   // A guest needs no dashboard, and so meets no warning about its certificate.
-  const home = useHome(invited.role === 'guest');
+  const { home, loading } = useHome(invited.role === 'guest');
   const to = ['welcome', invited.code, ...(invited.login ? [invited.login] : [])];
   const query = new URLSearchParams({
     code: invited.code,
@@ -39,7 +46,9 @@ export function Invited({ invited, page }: { invited: UserInvited; page?: string
   const until = moment(invited.expires);
   return (
     <div class="spaced" role="status">
-      {isForOthers || home ? (
+      {loading ? (
+        <p class="loading">{common().loading}</p>
+      ) : isForOthers || home ? (
         <>
           <p>
             {t.sendLink(until)} {home && t.atHome}
