@@ -489,7 +489,10 @@ final class SyncthingIT {
 
       assertThat(issuesAfter(home, 36)).isEmpty();
       home.restartAgent();
-      assertThat(issuesAfter(home, 38)).singleElement().asString().contains("hut", "8 days");
+      assertThat(issuesAfter(home, 38)).singleElement().asString().contains("hut", " 8 days");
+      home.stop();
+      home.startAgain();
+      assertThat(issuesAfter(home, 38)).singleElement().asString().contains("hut", " 8 days");
 
       hut.startAgain();
       await60(() -> issuesAfter(home, 38).isEmpty());
