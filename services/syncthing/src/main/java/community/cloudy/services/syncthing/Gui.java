@@ -40,6 +40,8 @@ final class Gui {
     settings.guiPasswordFile().ifPresent(file -> wanted.put("password", password(file)));
     wanted.put("user", USER);
     if (!wanted.equals(gui)) {
+      // The port may close before the answer is sent, or some time after it.
+      api.expectRestart();
       api.put("/rest/config/gui", wanted);
       api.expectRestart();
     }

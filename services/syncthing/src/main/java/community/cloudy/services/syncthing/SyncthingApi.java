@@ -85,7 +85,7 @@ final class SyncthingApi {
 
   /**
    * Has the next calls retry when nobody answers. After a change of its GUI settings Syncthing
-   * reopens its port, some time after it has answered: no check can tell that this is over.
+   * reopens its port, and no check can tell that this is over.
    */
   void expectRestart() {
     restartEnds = System.nanoTime() + RESTART.toNanos();

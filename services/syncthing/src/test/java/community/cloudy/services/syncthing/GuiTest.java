@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
  */
 class GuiTest {
   private final AtomicInteger callsUntilOpen = new AtomicInteger();
+  private final AtomicInteger callsUntilClosed = new AtomicInteger();
   private final int port = Ports.free();
   private HttpServer server = listen(port);
   private final SyncthingApi api = new SyncthingApi("http://127.0.0.1:" + port, this::key);
@@ -43,6 +44,9 @@ class GuiTest {
   }
 
   private String key() {
+    if (callsUntilClosed.decrementAndGet() == 0) {
+      restart();
+    }
     if (callsUntilOpen.decrementAndGet() == 0) {
       server = listen(port);
     }
@@ -65,6 +69,16 @@ class GuiTest {
     restart();
 
     assertThat(api.get("/rest/config/gui").isObject()).isTrue();
+  }
+
+  @Test
+  void theChangeItselfIsRepeatedIfThePortClosesBeforeItsAnswer() {
+    // The first call reads the settings, and the second changes them.
+    callsUntilClosed.set(2);
+
+    Gui.apply(api, Settings.bind(SyncthingSettings.class, Syncthing.json()), Optional.empty());
+
+    assertThat(callsUntilOpen).as("the port was open again").hasValue(0);
   }
 
   @Test
