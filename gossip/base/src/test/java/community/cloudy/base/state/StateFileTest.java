@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,8 +17,14 @@ final class StateFileTest {
 
   record Note(String text) {}
 
+  record Seen(Instant at) {}
+
   private StateFile<Note> file() {
     return StateFile.of(folder.resolve("note.json"), Note.class, new Note(""));
+  }
+
+  private StateFile<Seen> times() {
+    return StateFile.of(folder.resolve("seen.json"), Seen.class, new Seen(Instant.EPOCH));
   }
 
   @ParameterizedTest
@@ -32,6 +39,24 @@ final class StateFileTest {
 
     file().change(any -> new Note("new"));
     assertThat(file().read()).isEqualTo(new Note("new"));
+  }
+
+  @Test
+  void aTimeIsStoredAsIsoText() throws IOException {
+    Seen seen = new Seen(Instant.parse("2027-01-08T19:00:00.123456789Z"));
+
+    times().write(seen);
+
+    assertThat(times().path()).hasContent("{\"at\":\"2027-01-08T19:00:00.123456789Z\"}");
+    assertThat(times().read()).isEqualTo(seen);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\"yesterday\"", "\"\"", "1799434800", "null", "{}"})
+  void aMalformedTimeIsDamage(String time) throws IOException {
+    Files.writeString(times().path(), "{\"at\":" + time + "}");
+
+    assertThat(times().isDamaged()).isTrue();
   }
 
   @Test

@@ -26,9 +26,9 @@ final class StaleDevices {
   /**
    * What is stored.
    *
-   * @param devices when each last synchronised, or else began to share a folder, in epoch seconds
+   * @param devices when each last synchronised, or else began to share a folder
    */
-  record Times(Map<String, Long> devices) {}
+  record Times(Map<String, Instant> devices) {}
 
   StaleDevices(Path path) {
     file = StateFile.of(path, Times.class, new Times(Map.of()));
@@ -38,8 +38,8 @@ final class StaleDevices {
   /** Notes which devices synchronise. What the owner has paused here is not counted. */
   synchronized void look(View before, View view, Instant now) {
     // Whole hours spare the disk.
-    long hour = now.truncatedTo(ChronoUnit.HOURS).getEpochSecond();
-    Map<String, Long> devices = new TreeMap<>();
+    Instant hour = now.truncatedTo(ChronoUnit.HOURS);
+    Map<String, Instant> devices = new TreeMap<>();
     view.devices()
         .forEach(
             (id, device) -> {
@@ -67,8 +67,7 @@ final class StaleDevices {
     view.devices()
         .forEach(
             (id, device) -> {
-              long last = times.devices().getOrDefault(id, now.getEpochSecond());
-              Duration since = Duration.ofSeconds(now.getEpochSecond() - last);
+              Duration since = Duration.between(times.devices().getOrDefault(id, now), now);
               if (since.compareTo(WEEK) >= 0) {
                 String name = device.name().isBlank() ? id : device.name();
                 Message evidence = Message.of("device-stale", name, since.toDays());

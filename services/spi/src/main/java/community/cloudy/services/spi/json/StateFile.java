@@ -3,9 +3,6 @@ package community.cloudy.services.spi.json;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.deser.std.FromStringDeserializer;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.base.state.StateFormat;
@@ -25,13 +22,7 @@ import java.util.function.UnaryOperator;
  */
 public final class StateFile<T extends Record> {
   private static final int MOST = 4 << 20;
-  private static final ObjectMapper MAPPER =
-      Mappers.LENIENT
-          .copy()
-          .registerModule(
-              new SimpleModule()
-                  .addSerializer(Instant.class, ToStringSerializer.instance)
-                  .addDeserializer(Instant.class, new Instants()));
+  private static final ObjectMapper MAPPER = Mappers.LENIENT.copy();
 
   static {
     // What an older version did not write yet.
@@ -44,20 +35,6 @@ public final class StateFile<T extends Record> {
 
   private final community.cloudy.base.state.StateFile<T> file;
   private T now;
-
-  private static final class Instants extends FromStringDeserializer<Instant> {
-    private static final long serialVersionUID = 1;
-
-    Instants() {
-      super(Instant.class);
-    }
-
-    @Override
-    protected Instant _deserialize(
-        String text, com.fasterxml.jackson.databind.DeserializationContext context) {
-      return Instant.parse(text);
-    }
-  }
 
   /**
    * Reads what is in {@code file}.
