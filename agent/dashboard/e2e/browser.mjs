@@ -103,6 +103,14 @@ export async function goTo(page, place) {
   );
 }
 
+/** Holds back the requests to `url` until the returned function is called. */
+export async function holdRequests(page, url, respond = (route) => route.continue()) {
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  await page.route(url, (route) => released.then(() => respond(route)));
+  return release;
+}
+
 /** The button, or what acts as one, of exactly that name. */
 export function button(within, name) {
   return within.getByRole('button', { name, exact: true });

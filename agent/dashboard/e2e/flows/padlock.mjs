@@ -2,7 +2,17 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, it } from 'node:test';
-import { button, card, field, goTo, launch, SIZES, sure, visit } from '../browser.mjs';
+import {
+  button,
+  card,
+  field,
+  goTo,
+  holdRequests,
+  launch,
+  SIZES,
+  sure,
+  visit,
+} from '../browser.mjs';
 import { turnOn } from '../forms.mjs';
 import { closed, looked, open, stage } from '../stage.mjs';
 import { words } from '../words.mjs';
@@ -91,9 +101,7 @@ describe('A padlock', { skip: existsSync('/usr/bin/caddy') ? false : 'needs cadd
         const page = await visit(browser, stage.attic);
         const json = await stage.attic.get('/v1/modules');
         json.modules.find(({ id }) => id === 'bind').serving = serving;
-        let answer;
-        const answered = new Promise((resolve) => (answer = resolve));
-        await page.route('**/v1/modules', (route) => answered.then(() => route.fulfill({ json })));
+        const answer = await holdRequests(page, '**/v1/modules', (it) => it.fulfill({ json }));
         // Not by goTo, which waits until everything has loaded.
         await page.evaluate(() => void (location.hash = '#/modules/web'));
         await page.getByText(t.privateDns).waitFor();

@@ -1,7 +1,7 @@
 // Users, tokens and what was changed.
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { button, card, goTo, person, row, signIn, sure } from '../browser.mjs';
+import { button, card, goTo, holdRequests, person, row, signIn, sure } from '../browser.mjs';
 import { closed, looked, PEOPLE, open, openSignedOut, stage } from '../stage.mjs';
 import { words } from '../words.mjs';
 
@@ -154,9 +154,7 @@ describe('people who are invited', () => {
   it('are told where to use their code only once that is known', async () => {
     const t = words('en').people;
     const page = await open({ at: 'people/users' });
-    let answer;
-    const answered = new Promise((resolve) => (answer = resolve));
-    await page.route('**/v1/modules', (route) => answered.then(() => route.continue()));
+    const answer = await holdRequests(page, '**/v1/modules');
     const invitation = card(page, t.invite);
     await button(invitation, t.invite).click();
     await invitation.locator('code.invitation').waitFor();

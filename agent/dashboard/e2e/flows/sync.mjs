@@ -1,7 +1,7 @@
 // Syncthing: folders, and pairing with the real one of another node.
 import { existsSync, writeFileSync } from 'node:fs';
 import { describe, it } from 'node:test';
-import { button, card, row, sure } from '../browser.mjs';
+import { button, card, holdRequests, row, sure } from '../browser.mjs';
 import { until } from '../community.mjs';
 import { turnOn } from '../forms.mjs';
 import { closed, open, stage } from '../stage.mjs';
@@ -25,9 +25,7 @@ describe(
       await folders.locator('form').getByRole('button', { name: t.add }).click();
       const letters = row(folders, 'letters');
       await letters.getByText(t.states.idle).waitFor();
-      let answer;
-      const asked = new Promise((answered) => (answer = answered));
-      await page.route(`**${BASE}/pending`, (route) => asked.then(() => route.continue()));
+      const answer = await holdRequests(page, `**${BASE}/pending`);
       await button(letters, t.pause).click();
       await letters.getByText(t.paused, { exact: true }).waitFor();
       // The rest of the panel is still being read.
