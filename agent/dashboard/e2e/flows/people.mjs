@@ -157,11 +157,13 @@ describe('people who are invited', () => {
     const answer = await holdRequests(page, '**/v1/modules');
     const invitation = card(page, t.invite);
     await button(invitation, t.invite).click();
-    await invitation.locator('code.invitation').waitFor();
+    await button(invitation, t.withdraw).waitFor();
     const where = invitation.getByText(t.goodOnce('|').split('|')[0]);
-    assert.equal(await where.count(), 0);
+    const byPhone = invitation.getByText(t.byPhone);
+    assert.equal(await where.or(byPhone).count(), 0);
     answer();
     await where.waitFor();
+    await byPhone.waitFor();
     await button(invitation, t.withdraw).click();
     await where.waitFor({ state: 'detached' });
     await closed(page);

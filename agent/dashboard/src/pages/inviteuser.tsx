@@ -1,13 +1,12 @@
 /** Invites people to choose a name and a password of their own, or another password. */
 import { useRef, useState } from 'preact/hooks';
 import { call, path } from '../api';
-import { common } from '../common.lang';
 import { moment } from '../i18n';
-import { type Live, useLive } from '../live';
+import { useLive } from '../live';
 import { link } from '../router';
 import type { Role } from '../session';
 import type { Module, UserInvitation, UserInvited } from '../types';
-import { Ago, Button, Card, Copy, Field } from '../ui';
+import { Ago, Await, Button, Card, Copy, Field } from '../ui';
 import { CodeOf } from '../ui/qr';
 import { people } from './people.lang';
 
@@ -17,24 +16,33 @@ export const invite = (body: { login?: string; role?: Role }) =>
 /** Whether other machines can open the address that this page has. */
 const isForOthers = !/^(localhost|127\.|\[::1\])/.test(location.hostname);
 
-const isLoading = ({ value, error }: Live<unknown>) => value === undefined && error === undefined;
-
-/** Where people sign in on the home network, if apps open there. */
-function useHome(wanted: boolean): { home: string | undefined; loading: boolean } {
+/** Where people sign in on the home network, if apps open there. Undefined while it loads. */
+function useHome(wanted: boolean): { home: string | undefined } | undefined {
   const list = useLive<{ modules: Module[] }>(wanted ? '/v1/modules' : undefined);
   const runs = list.value?.modules.some(({ id, phase }) => id === 'web' && phase === 'running');
   const certificate = useLive<{ home?: string }>(runs ? '/v1/modules/web/certificate' : undefined);
-  return {
-    home: certificate.value?.home,
-    loading: wanted && isLoading(runs ? certificate : list),
-  };
+  const { value, error } = runs ? certificate : list;
+  return !wanted || value || error ? { home: certificate.value?.home } : undefined;
 }
 
+type InvitedProps = { invited: UserInvited; page?: string | undefined };
+
 /** What is sent to them, or read out. `page` is where it opens, if not at this address. */
-export function Invited({ invited, page }: { invited: UserInvited; page?: string | undefined }) {
-  const t = people();
+export function Invited(props: InvitedProps) {
   // A guest needs no dashboard, and so meets no warning about its certificate.
-  const { home, loading } = useHome(invited.role === 'guest');
+  const value = useHome(props.invited.role === 'guest');
+  // No error is shown, because the dashboard's own link still works.
+  return (
+    <div class="spaced" role="status">
+      <Await live={{ value, error: undefined }}>
+        {({ home }) => <Instructions {...props} home={home} />}
+      </Await>
+    </div>
+  );
+}
+
+function Instructions({ invited, page, home }: InvitedProps & { home: string | undefined }) {
+  const t = people();
   const to = ['welcome', invited.code, ...(invited.login ? [invited.login] : [])];
   const query = new URLSearchParams({
     code: invited.code,
@@ -45,10 +53,8 @@ export function Invited({ invited, page }: { invited: UserInvited; page?: string
     : (page ?? location.origin + location.pathname) + link(...to);
   const until = moment(invited.expires);
   return (
-    <div class="spaced" role="status">
-      {loading ? (
-        <p class="loading">{common().loading}</p>
-      ) : isForOthers || home ? (
+    <>
+      {isForOthers || home ? (
         <>
           <p>
             {t.sendLink(until)} {home && t.atHome}
@@ -67,7 +73,7 @@ export function Invited({ invited, page }: { invited: UserInvited; page?: string
         <code class="invitation">{invited.code}</code>
         {invited.login && ` (${t.login}: ${invited.login})`}
       </p>
-    </div>
+    </>
   );
 }
 
