@@ -1,7 +1,5 @@
 package community.cloudy.gossip.serf.cluster;
 
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import community.cloudy.gossip.serf.QueryRequest;
 import community.cloudy.gossip.serf.SerfException;
 import community.cloudy.gossip.serf.wire.Bytes;
@@ -11,14 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 
-/** Says who a query asks (WIRE.md: Queries). Expressions are RE2, so matching is always quick. */
+/** Says who a query asks (WIRE.md: Queries). */
 final class QueryFilters {
   private QueryFilters() {}
 
   /**
    * Returns the filters of a request.
    *
-   * @throws SerfException if an expression is not valid
+   * @throws SerfException if an expression is not valid, or too large
    */
   static List<Bytes> encode(QueryRequest request) {
     List<Bytes> filters = new ArrayList<>();
@@ -30,21 +28,10 @@ final class QueryFilters {
         .tags()
         .forEach(
             (tag, expression) -> {
-              compile(expression);
+              FilterExpression.compile(expression);
               filters.add(new QueryFilter.Tag(Bytes.utf8(tag), Bytes.utf8(expression)).encode());
             });
     return filters;
-  }
-
-  private static void compile(String expression) {
-    try {
-      Pattern.compile(expression);
-    } catch (PatternSyntaxException e) {
-      throw new SerfException(
-          SerfException.Code.INVALID,
-          "Could not use tag filter \"" + expression + "\": " + e.getDescription() + ".",
-          e);
-    }
   }
 
   /** Tells whether a node is asked; filters that make no sense ask nobody. */
@@ -56,7 +43,7 @@ final class QueryFilters {
         }
       }
       return true;
-    } catch (WireException | PatternSyntaxException e) {
+    } catch (WireException | SerfException e) {
       return false;
     }
   }
@@ -67,6 +54,6 @@ final class QueryFilters {
     }
     QueryFilter.Tag tag = (QueryFilter.Tag) filter;
     String value = tags.getOrDefault(tag.name(), Bytes.EMPTY).utf8();
-    return Pattern.compile(tag.expression().utf8()).matcher(value).find();
+    return FilterExpression.compile(tag.expression().utf8()).matcher(value).find();
   }
 }

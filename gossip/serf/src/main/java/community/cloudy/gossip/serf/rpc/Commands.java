@@ -3,6 +3,7 @@ package community.cloudy.gossip.serf.rpc;
 import community.cloudy.gossip.serf.KeyReport;
 import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.Serf;
+import community.cloudy.gossip.serf.SerfException;
 import community.cloudy.gossip.serf.coordinate.Coordinate;
 import community.cloudy.gossip.serf.wire.Bytes;
 import community.cloudy.gossip.serf.wire.MsgpackWriter;
@@ -34,11 +35,8 @@ final class Commands {
   void run(Request request) throws WireException {
     Body body = request.body();
     switch (request.command()) {
-      case "members" -> members(request, serf.members());
-      case "members-filtered" -> {
-        MemberFilter filter = new MemberFilter(body);
-        members(request, serf.members().stream().filter(filter::matches).toList());
-      }
+      case "members" -> members(request, "", serf.members());
+      case "members-filtered" -> filteredMembers(request);
       case "join" -> join(request);
       case "leave" -> leave(request);
       case "force-leave" -> when(request, serf.forceLeave(body.text("Node"), body.bool("Prune")));
@@ -67,8 +65,17 @@ final class Commands {
     }
   }
 
-  private void members(Request request, List<Member> members) {
-    MsgpackWriter out = Replies.header(request.seq(), "").map(1).key("Members");
+  private void filteredMembers(Request request) throws WireException {
+    try {
+      MemberFilter filter = new MemberFilter(request.body());
+      members(request, "", serf.members().stream().filter(filter::matches).toList());
+    } catch (SerfException e) {
+      members(request, error(Optional.of(e)), List.of());
+    }
+  }
+
+  private void members(Request request, String error, List<Member> members) {
+    MsgpackWriter out = Replies.header(request.seq(), error).map(1).key("Members");
     Replies.members(out, members);
     connection.send(out.toByteArray());
   }

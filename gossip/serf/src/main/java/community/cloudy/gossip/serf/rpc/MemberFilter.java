@@ -1,8 +1,9 @@
 package community.cloudy.gossip.serf.rpc;
 
 import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import community.cloudy.gossip.serf.Member;
+import community.cloudy.gossip.serf.SerfException;
+import community.cloudy.gossip.serf.cluster.FilterExpression;
 import community.cloudy.gossip.serf.wire.WireException;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,7 +18,7 @@ final class MemberFilter {
   /**
    * Creates one of a request's arguments; an empty status or name matches all.
    *
-   * @throws WireException if an expression is not valid
+   * @throws SerfException if an expression is not valid, or too large
    */
   MemberFilter(Body body) throws WireException {
     for (Map.Entry<String, String> tag : body.textMap("Tags").entrySet()) {
@@ -27,11 +28,11 @@ final class MemberFilter {
     name = orAny(body.text("Name"));
   }
 
-  private static Predicate<String> orAny(String expression) throws WireException {
+  private static Predicate<String> orAny(String expression) {
     return expression.isEmpty() ? value -> true : compile(expression);
   }
 
-  private static Predicate<String> compile(String expression) throws WireException {
+  private static Predicate<String> compile(String expression) {
     // Most filters are a plain word, for which compiling would cost more than the whole answer.
     String word =
         expression.startsWith("^") && expression.endsWith("$")
@@ -40,12 +41,8 @@ final class MemberFilter {
     if (word.chars().allMatch(it -> Character.isLetterOrDigit(it) || it == '-' || it == '_')) {
       return word::equals;
     }
-    try {
-      Pattern pattern = Pattern.compile("^(?:" + expression + ")$");
-      return value -> pattern.matcher(value).find();
-    } catch (PatternSyntaxException e) {
-      throw new WireException("not a regular expression: " + e.getDescription());
-    }
+    Pattern pattern = FilterExpression.compile("^(?:" + expression + ")$");
+    return value -> pattern.matcher(value).find();
   }
 
   boolean matches(Member member) {

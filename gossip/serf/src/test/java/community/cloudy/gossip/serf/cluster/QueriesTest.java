@@ -110,6 +110,11 @@ class QueriesTest {
   }
 
   @Test
+  void aFilterThatWouldExhaustTheHeapAsksNobody() {
+    assertThat(reaches(tag("role", "web|((a{200}){200}){200}"))).isFalse();
+  }
+
+  @Test
   void whoIsNotMeantPassesItOnAllTheSame() {
     rig.hear(question(1, QueryMessage.ACK, 0, nodes("x")));
     assertThat(asked()).isEmpty();

@@ -7,6 +7,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -117,12 +118,15 @@ class RpcSessionTest {
   }
 
   @Test
-  void aBadExpressionEndsTheSessionWithoutAnAnswer() throws IOException {
+  void aBadExpressionIsRefusedWithItsReason() throws IOException {
     RpcClient client = node.client();
+    String nested = "(".repeat(2000) + ")".repeat(2000);
 
-    client.send("members-filtered", 1, "Name", "(", "Status", "", "Tags", Map.of());
-
-    assertThat(client.ended()).isTrue();
+    client.send("members-filtered", 1, "Name", nested, "Status", "", "Tags", Map.of());
+    assertThat(client.error()).contains("more than 32 opening brackets");
+    assertThat(client.map()).isEqualTo(Map.of("Members", List.of()));
+    client.send("members-filtered", 2, "Name", "[", "Status", "", "Tags", Map.of());
+    assertThat(client.error()).contains("missing closing ]");
   }
 
   @Test
