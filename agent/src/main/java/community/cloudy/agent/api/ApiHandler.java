@@ -146,7 +146,10 @@ final class ApiHandler extends Handler.Abstract {
       return change(request, caller, found, query);
     }
     boolean gzip = request.getHeaders().contains(HttpHeader.ACCEPT_ENCODING, "gzip");
-    return answer(found, call(request, caller, found.path(), query, new Body(new byte[0])))
+    Call call = call(request, caller, found.path(), query, new Body(new byte[0]));
+    CompletableFuture<Answer> pending = answer(found, call);
+    boolean waits = query.all().containsKey("wait");
+    return (waits ? ClientDisconnect.watch(request, pending, call.gone()) : pending)
         .thenApply(answer -> preconditions.unlessKnown(answer, request.getHeaders()))
         .thenApply(answer -> gzip ? Compression.of(path, answer) : answer);
   }
@@ -249,7 +252,8 @@ final class ApiHandler extends Handler.Abstract {
         Optional.ofNullable(headers.get(HttpHeader.ACCEPT_LANGUAGE)),
         Call.Rest.of(
             Objects.toString(headers.get(HttpHeader.RANGE), ""),
-            Objects.toString(headers.get(HttpHeader.IF_RANGE), "")));
+            Objects.toString(headers.get(HttpHeader.IF_RANGE), "")),
+        new CompletableFuture<>());
   }
 
   private static Map<String, List<String>> parameters(Request request) {

@@ -45,7 +45,9 @@ import org.slf4j.LoggerFactory;
 /** The HTTP server: a unix socket and a port, within small bounds. */
 public final class ApiServer implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ApiServer.class);
-  private static final int MAX_CONNECTIONS = EventStreams.MAX + 256;
+
+  /** Of the socket, and of the port: callers from the network must not keep root out. */
+  static final int MAX_CONNECTIONS = EventStreams.MAX + 256;
 
   /**
    * Connections that wait to be accepted: whoever finds 50 of them on a socket is refused at once.
@@ -84,7 +86,6 @@ public final class ApiServer implements AutoCloseable {
     Routes routes = Routes.of(node, issues, waiting, blocking, engine, modules, jobs);
     server.setHandler(new HttpsRedirect(new ApiHandler(node, routes, socketUsers::get)));
     server.setErrorHandler(new ErrorPage());
-    server.addBean(new NetworkConnectionLimit(MAX_CONNECTIONS, server));
     Optional<HostPort> listen = config.listen().filter(address -> config.mayListen());
     certificates = new Certificates(node);
     tls = listen.flatMap(address -> config.tls()).map(TlsFiles::open);
@@ -195,6 +196,7 @@ public final class ApiServer implements AutoCloseable {
     connector.setIdleTimeout(IDLE.toMillis());
     connector.addEventListener(slowClients);
     server.addConnector(connector);
+    server.addBean(new NetworkConnectionLimit(MAX_CONNECTIONS, connector));
   }
 
   private static HttpConnectionFactory http() {

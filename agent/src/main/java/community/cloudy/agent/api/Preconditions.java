@@ -70,7 +70,8 @@ final class Preconditions {
         false,
         Optional.empty(),
         call.language(),
-        Optional.empty());
+        Optional.empty(),
+        call.gone());
   }
 
   private static void demand(Answer answer, String wanted) {

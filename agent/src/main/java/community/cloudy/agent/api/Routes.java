@@ -166,9 +166,7 @@ final class Routes {
         "openApi",
         "GET",
         "/openapi.json",
-        call ->
-            lists.answer(
-                "openapi", () -> OpenApi.answer(all(), modules), Optional.empty(), Duration.ZERO));
+        call -> lists.answer("openapi", () -> OpenApi.answer(all(), modules), call, Duration.ZERO));
   }
 
   List<Route> all() {

@@ -158,7 +158,8 @@ final class StackRightsTest {
             false,
             Optional.empty(),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            new CompletableFuture<>());
     return guard.guarded(route).endpoint().answer(call);
   }
 

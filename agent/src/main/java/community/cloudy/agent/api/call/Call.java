@@ -3,6 +3,7 @@ package community.cloudy.agent.api.call;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A request that may be answered.
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param lastEventId the last event that a returning caller has heard of
  * @param language in which the caller would like to be answered, as {@code Accept-Language} has it
  * @param rest the part of a download that a returning browser asks for
+ * @param gone completes when a caller who waits for a change has closed the connection
  */
 public record Call(
     Caller caller,
@@ -26,7 +28,8 @@ public record Call(
     boolean wantsStream,
     Optional<String> lastEventId,
     Optional<String> language,
-    Optional<Rest> rest) {
+    Optional<Rest> rest,
+    CompletableFuture<Void> gone) {
   /** The content from an offset to its end, if it still has that tag (RFC 9110, If-Range). */
   public record Rest(long from, String etag) {
     /** Reads the two header fields. Any other range gets the whole content. */
@@ -48,6 +51,7 @@ public record Call(
 
   /** Returns the same with other parameters. */
   public Call with(Query other) {
-    return new Call(caller, path, other, body, knownEtag, wantsStream, lastEventId, language, rest);
+    return new Call(
+        caller, path, other, body, knownEtag, wantsStream, lastEventId, language, rest, gone);
   }
 }

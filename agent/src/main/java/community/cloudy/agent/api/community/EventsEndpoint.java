@@ -104,6 +104,7 @@ final class EventsEndpoint {
             () -> CompletableFuture.completedFuture(log.after(place, types, limit)),
             batch -> batch.gap() || !batch.events().isEmpty(),
             batch -> batch,
+            call,
             asked.patience())
         .thenCompose(batch -> answer(batch.only(shown).last(asked.last()), more(page, batch)));
   }

@@ -114,7 +114,7 @@ final class MembersEndpoint {
     return lists.answer(
         List.of("members", call.query().asked(), near),
         () -> render(filter, near, list.get()),
-        call.knownEtag(),
+        call,
         asked.patience());
   }
 

@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -31,7 +30,7 @@ record PrometheusTargets(Community community, Lists lists) {
 
   CompletableFuture<Reply> list(Call call) {
     ServiceFilter filter = call.query().as(ServiceFilter.class);
-    return lists.answer(filter, () -> render(filter), Optional.empty(), Duration.ZERO);
+    return lists.answer(filter, () -> render(filter), call, Duration.ZERO);
   }
 
   private Reply render(ServiceFilter filter) {

@@ -116,8 +116,7 @@ final class ServicesEndpoint {
     Query query = call.query();
     Duration wait =
         query.all().containsKey("wait") ? query.as(Asked.class).patience() : Duration.ZERO;
-    return lists.answer(
-        List.of("services", query.asked()), () -> render(query), call.knownEtag(), wait);
+    return lists.answer(List.of("services", query.asked()), () -> render(query), call, wait);
   }
 
   private Reply render(Query query) {

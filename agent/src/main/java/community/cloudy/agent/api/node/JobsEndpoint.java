@@ -51,7 +51,7 @@ final class JobsEndpoint {
   CompletableFuture<Reply> one(Call call) {
     Duration wait = call.query().as(Awaited.class).patience();
     String id = call.at("id");
-    return watch.answer(() -> Reply.now(jobs.find(id)), call.knownEtag(), wait);
+    return watch.answer(() -> Reply.now(jobs.find(id)), call, wait);
   }
 
   CompletableFuture<Reply> cancel(Call call) {

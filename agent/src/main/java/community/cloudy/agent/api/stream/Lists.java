@@ -1,11 +1,11 @@
 package community.cloudy.agent.api.stream;
 
 import community.cloudy.agent.api.call.Blocking;
+import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.base.Message;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -39,8 +39,8 @@ public final class Lists implements AutoCloseable {
    * caller knows, else when it changes, or with "not modified" after {@code wait}.
    */
   public CompletableFuture<Reply> answer(
-      Object key, Supplier<Reply> render, Optional<String> knownEtag, Duration wait) {
-    return watch.answer(() -> recent.answer(key, render, knownEtag), knownEtag, wait);
+      Object key, Supplier<Reply> render, Call call, Duration wait) {
+    return watch.answer(() -> recent.answer(key, render, call.knownEtag()), call, wait);
   }
 
   /** Makes a long answer that nobody else asks for. */

@@ -1,6 +1,7 @@
 package community.cloudy.agent.api.stream;
 
 import community.cloudy.agent.api.call.ApiException;
+import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.base.Message;
@@ -40,33 +41,40 @@ public final class Watch {
    * changes, or with "not modified" after {@code wait}.
    */
   public CompletableFuture<Reply> answer(
-      Supplier<CompletableFuture<Reply>> render, Optional<String> knownEtag, Duration wait) {
+      Supplier<CompletableFuture<Reply>> render, Call call, Duration wait) {
+    Optional<String> knownEtag = call.knownEtag();
     return until(
         () -> render.get().thenApply(Watch::tagged),
         reply -> knownEtag.isEmpty() || !matches(knownEtag.get(), reply),
         Reply::notModified,
+        call,
         wait);
   }
 
   /**
-   * Finds what {@code look} sees, as soon as that is news; after {@code wait}, what {@code
-   * otherwise} makes of what was seen first.
+   * Finds what {@code look} sees, as soon as that is news; after {@code wait}, or when the caller
+   * has gone, what {@code otherwise} makes of what was seen first.
    */
   public <T> CompletableFuture<T> until(
       Supplier<CompletableFuture<T>> look,
       Predicate<T> news,
       UnaryOperator<T> otherwise,
+      Call call,
       Duration wait) {
     return look.get()
         .thenCompose(
             now ->
                 news.test(now)
                     ? CompletableFuture.completedFuture(now)
-                    : later(look, news, otherwise.apply(now), wait));
+                    : later(look, news, otherwise.apply(now), call, wait));
   }
 
   private <T> CompletableFuture<T> later(
-      Supplier<CompletableFuture<T>> look, Predicate<T> news, T otherwise, Duration wait) {
+      Supplier<CompletableFuture<T>> look,
+      Predicate<T> news,
+      T otherwise,
+      Call call,
+      Duration wait) {
     if (wait.isZero()) {
       return CompletableFuture.completedFuture(otherwise);
     }
@@ -75,6 +83,7 @@ public final class Watch {
     }
     Waiter<T> waiter = new Waiter<>(look, news, otherwise, new CompletableFuture<>());
     waiting.add(waiter);
+    var unused = call.gone().thenRun(waiter::giveUp);
     // It may have changed between the first look and being listed.
     waiter.look();
     return waiter

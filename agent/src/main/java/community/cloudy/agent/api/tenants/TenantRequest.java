@@ -100,7 +100,8 @@ record TenantRequest(ContainerHost host, TenantView view, Route route, Call call
         call.wantsStream(),
         call.lastEventId(),
         call.language(),
-        call.rest());
+        call.rest(),
+        call.gone());
   }
 
   private void checkChange() {
