@@ -119,6 +119,7 @@ final class OfferedTest {
         Files.write(offer.in(release), offer.names());
       }
       Files.write(release.resolve(TABLES), Headings.of(Path.of("..")));
+      Files.write(release.resolve(Releases.FIELDS), StoredRecords.names());
     }
     return Releases.nodes();
   }

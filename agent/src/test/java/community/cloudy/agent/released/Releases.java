@@ -14,6 +14,9 @@ final class Releases {
   /** Backups of stacks. */
   static final Path STACKS = Path.of("../containers").resolve(NODES);
 
+  /** The file that lists a release's {@link StoredRecords#names}, from 17e7643 on. */
+  static final String FIELDS = "stored.txt";
+
   private Releases() {}
 
   /** Returns the folders. */
