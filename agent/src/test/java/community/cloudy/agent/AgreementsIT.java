@@ -39,7 +39,7 @@ final class AgreementsIT {
   @BeforeEach
   void start() throws Exception {
     Path plugins = Files.createDirectory(folder.resolve("plugins"));
-    Files.copy(PluginIT.examples().get(0), plugins.resolve("share.jar"));
+    Files.copy(PluginIT.example(), plugins.resolve("share.jar"));
     webhook =
         Listener.at(
             new InetSocketAddress(Hosts.address("127.0.0.1"), 0),

@@ -18,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
@@ -28,8 +27,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The example module as a third party's jar in the plug-in folder of a real agent. */
 @Timeout(600)
@@ -43,11 +40,9 @@ final class PluginIT {
     RunningAgent.endServices(folder);
   }
 
-  /** The example as it is built now, and as each release built it. */
-  static List<Path> examples() throws IOException {
-    try (Stream<Path> built = Files.list(Path.of("target/plugins"));
-        Stream<Path> releases = Files.list(Path.of("src/test/resources/released"))) {
-      return Stream.concat(built, releases.map(release -> release.resolve("plugin.jar"))).toList();
+  static Path example() throws IOException {
+    try (Stream<Path> built = Files.list(Path.of("target/plugins"))) {
+      return built.findFirst().orElseThrow();
     }
   }
 
@@ -77,11 +72,10 @@ final class PluginIT {
     return HttpClient.newHttpClient().send(request, BodyHandlers.ofString()).body();
   }
 
-  @ParameterizedTest
-  @MethodSource("examples")
-  void aThirdPartysModuleRunsAnnouncesAndOutlivesTheAgent(Path example) throws Exception {
+  @Test
+  void aThirdPartysModuleRunsAnnouncesAndOutlivesTheAgent() throws Exception {
     Path plugins = Files.createDirectories(folder.resolve("plugins"));
-    Files.copy(example, plugins.resolve("share.jar"));
+    Files.copy(example(), plugins.resolve("share.jar"));
     jar(plugins.resolve("old.jar"), "0");
     jar(plugins.resolve("open.jar"), "1");
     Files.setPosixFilePermissions(
@@ -93,12 +87,7 @@ final class PluginIT {
         "plugins: %s\nservices: {share: {enabled: true, folder: %s, port: %d}}"
             .formatted(plugins, shared, port);
 
-    // The agent keeps its programs in the same way for all, so one is killed and the others end.
-    boolean killed = example.equals(examples().get(0));
-    try (RunningAgent agent =
-        killed
-            ? RunningAgent.start(folder, "", sections)
-            : RunningAgent.embedded(folder, "", sections)) {
+    try (RunningAgent agent = RunningAgent.start(folder, "", sections)) {
       awaitOk(agent);
       assertThat(page(port)).isEqualTo("hello");
       assertThat(agent.run("module").output())
@@ -108,9 +97,7 @@ final class PluginIT {
       await()
           .atMost(Duration.ofMinutes(1))
           .until(() -> agent.run("services").output().contains("Files of attic"));
-      if (killed) {
-        agent.kill();
-      }
+      agent.kill();
     }
     assertThat(page(port)).isEqualTo("hello");
     Path run = folder.resolve("state/services/share/run/server.run");
@@ -147,7 +134,7 @@ final class PluginIT {
   @Test
   void aThirdPartysModuleHasAJobACommandAndAPage() throws Exception {
     Path plugins = Files.createDirectories(folder.resolve("plugins"));
-    Files.copy(examples().get(0), plugins.resolve("share.jar"));
+    Files.copy(example(), plugins.resolve("share.jar"));
     Path shared = folder.resolve("shared");
     Files.createFile(Files.createDirectories(shared.resolve("2026")).resolve("roof.jpg"));
     Files.createFile(shared.resolve("hello.txt"));

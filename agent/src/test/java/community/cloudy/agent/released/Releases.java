@@ -19,6 +19,12 @@ final class Releases {
 
   private Releases() {}
 
+  /** Returns the folder of the last one. */
+  static Path last() throws IOException {
+    List<String> rows = Files.readAllLines(Path.of("../packaging/publish/releases.tsv"));
+    return NODES.resolve(rows.get(rows.size() - 1).split("\t", -1)[1]);
+  }
+
   /** Returns the folders. */
   static List<Path> nodes() throws IOException {
     try (Stream<Path> folders = Files.list(NODES)) {
