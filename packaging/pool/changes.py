@@ -1,4 +1,4 @@
-"""What differs from when all its tests last passed; where they never did, from the branch it came from.
+"""What differs from when all its tests last passed; where they never did, from the commit that `base` finds.
 
 A folder differs by its own files, and by those classes of other modules that its Java names.
 """
@@ -6,8 +6,10 @@ from __future__ import annotations
 
 import hashlib
 import json
+import os
 import re
 import subprocess
+import sys
 from pathlib import Path
 
 CLASS = re.compile(rb"community\.cloudy(?:\.[a-z0-9]+)+\.[A-Z]\w*")
@@ -26,13 +28,20 @@ def git(root: Path, *arguments: str) -> str:
     return done.stdout if done.returncode == 0 else ""
 
 
+def base(root: Path) -> str:
+    """Returns where HEAD left $CLOUDY_TEST_SINCE, or else its remote; without either, HEAD itself."""
+    named = os.environ.get("CLOUDY_TEST_SINCE")
+    others = [named] if named else ["origin/HEAD", "@{upstream}", "HEAD"]
+    return next(filter(None, (git(root, "merge-base", "HEAD", it).strip() for it in others)), "")
+
+
 class Changes:
     """Remembers in a file which folders passed, by a hash of what is in them."""
 
     def __init__(self, root: Path, notes: Path) -> None:
         self.root, self.notes = root, notes
         self.passed: dict[str, str] = json.loads(notes.read_text()) if notes.exists() else {}
-        self.base = git(root, "merge-base", "HEAD", "origin/HEAD").strip()
+        self.base = base(root)
         changed = git(root, "diff", "-z", "--name-only", "--no-renames", self.base) if self.base else ""
         changed += git(root, "ls-files", "-z", "--others", "--exclude-standard")
         self.changed = changed.split("\0")[:-1]
@@ -66,3 +75,12 @@ class Changes:
     def keep(self, hashes: dict[str, str]) -> None:
         self.passed.update(hashes)
         self.notes.write_text(json.dumps(self.passed, indent=1, sort_keys=True))
+
+
+if __name__ == "__main__":
+    project = Path(__file__).resolve().parents[2]
+    if not (project / ".git").exists():
+        sys.exit("Only a git checkout tells what has changed. Run ./test or ./test all instead.")
+    if not base(project):
+        sys.exit(f"HEAD has no history in common with {os.environ.get('CLOUDY_TEST_SINCE') or 'any commit'}.")
+    print(f"Testing what differs from {base(project)[:9]}, or from when its tests last passed here.")

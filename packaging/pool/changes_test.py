@@ -1,11 +1,13 @@
 #!/usr/bin/env python3
-"""What `./test` takes for changed, in a clone of a small repository."""
+"""What `./test changed` takes for changed, in a clone of a small repository."""
 from __future__ import annotations
 
+import os
 import subprocess
 import tempfile
 import unittest
 from pathlib import Path
+from unittest.mock import patch
 
 from changes import CORE, Changes
 from tags import modules_of
@@ -19,6 +21,7 @@ FOLDERS = ("base/src", "garden/src", "shed/src")
 
 class ChangesTest(unittest.TestCase):
     def setUp(self) -> None:
+        self.enterContext(patch.dict(os.environ, CLOUDY_TEST_SINCE=""))
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.root = self.folder / "origin"
         self.write(WELL, "class Well {}")
@@ -112,9 +115,18 @@ class ChangesTest(unittest.TestCase):
                 for tag in modules_of(test.read_text())}
         self.assertEqual(tags, {pom.parent.name for pom in project.glob("services/*/pom.xml")} - {"spi"})
 
-    def test_all_differs_without_an_origin(self) -> None:
+    def test_without_a_remote_only_the_edits_differ(self) -> None:
         self.git("remote", "remove", "origin")
-        self.assertEqual(self.differing(), list(FOLDERS))
+        self.assertEqual(self.differing(), [])
+        self.write("shed/src/more.txt", "")
+        self.assertEqual(self.differing(), ["shed/src"])
+
+    def test_what_was_committed_since_a_named_commit_differs(self) -> None:
+        self.git("remote", "remove", "origin")
+        self.write("shed/src/more.txt", "")
+        self.commit()
+        os.environ["CLOUDY_TEST_SINCE"] = "HEAD~"
+        self.assertEqual(self.differing(), ["shed/src"])
 
 
 if __name__ == "__main__":
