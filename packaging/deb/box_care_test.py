@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The root service's decisions. Nothing here runs an action: install-test does, in its own boxes."""
+"""The root service's decisions. Nothing here runs an action: the install test does, in its own boxes."""
 import errno
 import hashlib
 import importlib

@@ -102,10 +102,11 @@ def example(change: bool) -> Task:
 def networks() -> list[Task]:
     """Everything on the hardest network, and membership on two others."""
     runs = {"both": ["both"], "others": ["forwarded", "ipv6", "--membership"]}
-    command = ["env", HEAP, "packaging/networks/matrix.py", "--networks"]
+    test = "packaging/scenarios/networks/test_matrix.py::test_network"
+    command = ["env", HEAP, "pytest-3", "-sv", test, "--networks"]
     return [
         Task(f"packaging/networks-{name}", ROOT, command + options, "packaging/scenarios/networks",
-             uses=(*SCENARIO, "packaging/networks"))
+             uses=SCENARIO)
         for name, options in runs.items()
     ]
 

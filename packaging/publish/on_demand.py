@@ -10,7 +10,7 @@ SCENARIOS = {
     "life": LAB + "test_life.py",
     "networks": LAB + "networks/test_matrix.py::test_network",
     "real-apps": "packaging/test-apps",
-    "debian-13": "packaging/install-test trixie",
+    "debian-13": LAB + "install --suite=trixie -k 'test_package or usb_disk or tutorial or box_care'",
     **{it: f"{LAB}install/test_{it}.py" for it in ("hosting", "rollout", "needs")},
     "failover": LAST + f'packaging/test-app-roots all; {LAB}networks/test_failover.py --older "$last/tree"',
     "half-alive": LAB + "networks/test_half_alive.py",

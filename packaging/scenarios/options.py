@@ -91,7 +91,7 @@ def add_options(parser: pytest.Parser) -> None:
     add = parser.getgroup("village").addoption
     add("--days", type=positive, default=7)
     add("--patience", type=float, default=300, help="seconds in which all must be well again")
-    add("--debian", type=existing, nargs="*", default=[], help="roots from packaging/village/debian")
+    add("--debian", type=existing, nargs="*", default=[], help="roots from the script village/debian")
     add("--troubles", nargs="*", choices=sorted({it.__name__ for it in TROUBLES}), default=[])
     add("--failover", action="store_true", help="at the end, kills a box that has a standby")
 

@@ -1,4 +1,4 @@
-// Box care from a phone, on a real box of packaging/install-test: box.mjs ADDRESS FORMER PASSWORD DISK
+// Box care from a phone, on a real box of the install test: box.mjs ADDRESS FORMER PASSWORD DISK
 import { button, goTo, launch, SIZES, visit } from './browser.mjs';
 import { until } from './community.mjs';
 import { words } from './words.mjs';

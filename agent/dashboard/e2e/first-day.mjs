@@ -1,4 +1,4 @@
-// One step of docs/first-day.md on a phone, for packaging/install-test: first-day.mjs HOME STEP
+// One step of docs/first-day.md on a phone, for the install test: first-day.mjs HOME STEP
 // The phone's files are in $HOME, with a line in `presses` for each press that the way takes.
 import assert from 'node:assert/strict';
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';

@@ -1,6 +1,6 @@
 """Lives in a village of Cloudy's nodes, with real programs, people who use them, and troubles.
 
-  python3 packaging/village --days 30 --seed 7
+  pytest-3 -s packaging/scenarios/village --days 30 --seed 7
 
 Three boxes, each with a network, a disk and a clock of its own, keep notes, photos, backups and copies for
 each other. A seed decides who does what and what goes wrong. Each night, once the trouble is over, all must

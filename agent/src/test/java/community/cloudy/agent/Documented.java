@@ -27,25 +27,20 @@ final class Documented {
 
   static final List<Untyped> UNTYPED =
       List.of(
-          new Untyped("*", "apt install .*", "changes the machine; packaging/install-test does it"),
-          new Untyped("tutorial.md", ".*", "packaging/install-test types it on two boxes"),
-          new Untyped("*", "cloudy setup.*", "writes to /etc; packaging/install-test does it"),
+          new Untyped("*", "apt install .*", "changes the machine; the install test does it"),
+          new Untyped("tutorial.md", ".*", "the install test types it on two boxes"),
+          new Untyped("*", "cloudy setup.*", "writes to /etc; the install test does it"),
           new Untyped("install.md", "cloudy user passwd admin", "people.md says it, too"),
           new Untyped("install.md", "cloudy (members|invite)", "running-a-node.md says it, too"),
           new Untyped(
               "install.md",
               "(journalctl|install|systemctl (status|reload|restart)) .*",
-              "needs systemd and the package; packaging/install-test does it"),
+              "needs systemd and the package; the install test does it"),
           new Untyped(
               "*",
               "cloudy box (open|close|paths).*",
               "needs the unit; packaging/scenarios does it"),
-          new Untyped(
-              "*", "\\./install|cloudy box .*", "needs a box; packaging/install-test does it"),
-          new Untyped(
-              "testing.md",
-              "(PARTS=tutorial )?packaging/install-test( trixie)?",
-              "takes minutes on a machine of its own"),
+          new Untyped("*", "\\./install|cloudy box .*", "needs a box; the install test does it"),
           new Untyped("releasing.md", "packaging/record-release NAME", "takes a clean build"),
           new Untyped(
               "install.md",
@@ -55,7 +50,7 @@ final class Documented {
           new Untyped(
               "backup.md",
               "cloudy backup node .*|cloudy restore .*|systemctl (stop|start) cloudy",
-              "takes the folders of a whole box; packaging/install-test does it"),
+              "takes the folders of a whole box; the install test does it"),
           new Untyped(
               "copies.md",
               "cloudy (offsite|restore) .*|cloudy (offsite|services --type copies)",
@@ -65,7 +60,7 @@ final class Documented {
           new Untyped("standin.md", "cloudy .*", "takes four nodes; StandInIT types each"),
           new Untyped("revocation.md", "cloudy .*", "takes five nodes; RevocationIT does it"),
           new Untyped("agreements.md", "cloudy .*", "takes a neighbour; AgreementsIT does it"),
-          new Untyped("nat.md", "cloudy .*", "takes routers; packaging/networks does it"),
+          new Untyped("nat.md", "cloudy .*", "takes routers; packaging/scenarios does it"),
           new Untyped("watch.md", "cloudy .*", "takes a neighbour; WatchIT does it"),
           new Untyped("tally.md", "cloudy .*", "takes neighbours with copies; TallyIT does it"),
           new Untyped(

@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 
 /**
  * Work that is done every few seconds or hours. With {@code -Dcloudy.pace=60} an hour of it takes a
- * minute: so {@code packaging/village} lives a year in a night.
+ * minute: so the village scenario lives a year in a night.
  */
 public final class Recurring {
   private static final long PACE = Math.max(1, Long.getLong("cloudy.pace", 1));
