@@ -6,12 +6,17 @@ from pathlib import Path
 from changes import git
 
 
+def clean_commit(root: Path) -> str:
+    """Returns HEAD, or nothing if a file differs from it."""
+    return "" if git(root, "status", "--porcelain") else git(root, "rev-parse", "HEAD").strip()
+
+
 class Progress:
     """Uncommitted changes are not told apart, so with them nothing is remembered or left out."""
 
     def __init__(self, root: Path, file: Path) -> None:
         self.file = file
-        self.commit = "" if git(root, "status", "--porcelain") else git(root, "rev-parse", "HEAD").strip()
+        self.commit = clean_commit(root)
 
     def has_passed(self, task: str) -> bool:
         return self.file.exists() and f"{self.commit} {task}" in self.file.read_text().splitlines()

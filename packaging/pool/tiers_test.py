@@ -6,9 +6,8 @@ from fnmatch import filter as matching
 
 import tiers
 from changes import git
+from on_demand import TESTS
 from tasks import ROOT, tasks
-
-from publish.on_demand import SCENARIOS
 
 TASKS = tasks(False)
 
@@ -21,12 +20,13 @@ class TiersTest(unittest.TestCase):
         names = [it.name for it in TASKS]
         self.assertEqual([it for row in tiers.ROWS for it in row.patterns if not matching(names, it)], [])
 
-    def test_every_scenario_is_in_a_tier_or_in_the_release(self) -> None:
-        commands = " ".join([*SCENARIOS.values(), *(word for it in TASKS for word in it.command)])
+    def test_every_scenario_is_in_a_tier_or_the_release_or_on_demand(self) -> None:
+        release = (ROOT / "packaging/release").read_text()
+        commands = " ".join([release, *TESTS.values(), *(word for it in TASKS for word in it.command)])
         files = [str(it.relative_to(ROOT)) for it in ROOT.glob("packaging/scenarios/**/test_*.py")]
         self.assertEqual([it for it in files if it not in commands], [],
                          "Add each to packaging/pool/tasks.py and tiers.tsv,"
-                         " or to packaging/publish/on_demand.py.")
+                         " or to packaging/pool/on_demand.py.")
 
     def test_every_java_test_has_a_name_by_which_it_is_found(self) -> None:
         files = git(ROOT, "grep", "-lE", "--untracked", "^ *@(Parameterized)?Test", "--", "*.java").split()

@@ -11,7 +11,7 @@ from lab.commands import run
 
 def last_release() -> Path:
     """Returns its package, which is built the first time."""
-    return Path(run(PROJECT / "packaging/publish/released", "last").strip(), "cloudy.deb")
+    return Path(run(PROJECT / "packaging/publish/released").strip(), "cloudy.deb")
 
 
 def version_of(package: Path) -> str:
