@@ -4,8 +4,6 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.CodedProgress;
 import community.cloudy.containers.Progress;
-import community.cloudy.containers.apps.App;
-import community.cloudy.containers.data.BackupRules;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Sizes;
@@ -287,16 +285,6 @@ public final class Backups {
    */
   public Manifest check(String id, Progress progress) {
     return integrity.check(id, progress);
-  }
-
-  /**
-   * @deprecated use {@link Coverage#plan}
-   */
-  @Deprecated
-  public static List<Place> saved(List<Place> own, Optional<App> app) {
-    return app.map(
-            it -> own.stream().filter(BackupRules.listing(it.backup().volumes())::lists).toList())
-        .orElse(own);
   }
 
   /**

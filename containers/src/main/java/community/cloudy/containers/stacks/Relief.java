@@ -154,15 +154,4 @@ public final class Relief {
     StackNames.check(name);
     controllers.inTurn(name, Turn.EXCLUSIVE, stack -> updates.judge(name, file, files));
   }
-
-  /**
-   * Runs {@code start}.
-   *
-   * @deprecated an operation asks for early health checks by {@link Saving#isUrgent}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // It stays for released callers.
-  public void urgently(String name, Runnable start) {
-    start.run();
-  }
 }

@@ -5,21 +5,16 @@ import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.access.AccessStore;
 import community.cloudy.containers.data.DataPlan;
-import community.cloudy.containers.data.Exchanges;
-import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.StackData;
-import community.cloudy.containers.data.Tools;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.policy.Policy;
-import community.cloudy.containers.policy.Refusal;
 import community.cloudy.containers.stacks.AdoptedVersions.Adoptable;
 import community.cloudy.containers.stacks.StackQueue.Turn;
 import community.cloudy.containers.tenants.Tenancy;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -27,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +32,6 @@ import org.slf4j.LoggerFactory;
  * thread; those that change a stack block, for minutes if they pull, and a second one on the same
  * stack is refused meanwhile.
  */
-@SuppressWarnings("InlineMeSuggester") // The deprecated methods stay for released callers.
 public final class Stacks {
   private static final Logger log = LoggerFactory.getLogger(Stacks.class);
 
@@ -132,25 +125,9 @@ public final class Stacks {
     controllers.followHolds(name, progress);
   }
 
-  /**
-   * @deprecated use {@link #followHolds}
-   */
-  @Deprecated
-  public void followTenant(String name, Progress progress) {
-    controllers.followHolds(name, progress);
-  }
-
   /** Returns where the node adds what it knows about stacks. */
   public StackHooks hooks() {
     return store.hooks();
-  }
-
-  /**
-   * @deprecated use {@link StackQueries#compose}
-   */
-  @Deprecated
-  public Optional<Compose> compose() {
-    return queries.compose();
   }
 
   /** Returns all stacks, those that others made too; without services while no engine answers. */
@@ -165,22 +142,6 @@ public final class Stacks {
    */
   public Stack get(String name) {
     return overview.get(name).orElseThrow(() -> unknown(name));
-  }
-
-  /**
-   * @deprecated use {@link StackQueries#validate}
-   */
-  @Deprecated
-  public List<Refusal> validate(String name, StackFiles files) {
-    return queries.validate(name, files);
-  }
-
-  /**
-   * @deprecated use {@link StackQueries#plan}
-   */
-  @Deprecated
-  public Plan plan(String name, Wanted wanted) {
-    return queries.plan(name, wanted);
   }
 
   /**
@@ -222,57 +183,9 @@ public final class Stacks {
     StackNames.checkApart(name, store.names());
   }
 
-  /**
-   * @deprecated use {@link BackupSteps#create}
-   */
-  @Deprecated
-  public void create(
-      String name,
-      String file,
-      StackFiles files,
-      boolean swarm,
-      Optional<IntPredicate> free,
-      String by,
-      Saving saving,
-      Progress progress) {
-    forBackups.create(name, file, files, swarm, free, by, saving, progress);
-  }
-
-  /**
-   * @deprecated use {@link BackupSteps#tryOut}
-   */
-  @Deprecated
-  public void tryOut(
-      String name, String file, StackFiles files, String by, Saving saving, Progress progress) {
-    forBackups.tryOut(name, file, files, by, saving, progress);
-  }
-
-  /**
-   * @deprecated use {@link BackupSteps#tryOut}
-   */
-  @Deprecated
-  public void tryOut(
-      String name,
-      String file,
-      StackFiles files,
-      boolean shown,
-      String by,
-      Saving saving,
-      Progress progress) {
-    forBackups.tryOut(name, file, files, shown, by, saving, progress);
-  }
-
   /** Returns what is done to stacks that another node may run in this one's place. */
   public Relief relief() {
     return relief;
-  }
-
-  /**
-   * @deprecated use {@link StackQueries#isTrial}
-   */
-  @Deprecated
-  public boolean isTrial(String name) {
-    return queries.isTrial(name);
   }
 
   /**
@@ -284,24 +197,6 @@ public final class Stacks {
   public void update(
       String name, StackFiles files, Optional<String> hash, String by, Progress progress) {
     update(name, files, hash, by, Saving.NONE, progress);
-  }
-
-  /**
-   * Changes a stack like {@link #update(String, StackFiles, Optional, String, Progress)}.
-   *
-   * @param first is done when the files were found good, before anything changes; what it throws
-   *     ends the update
-   * @deprecated pass {@link Saving#first}
-   */
-  @Deprecated
-  public void update(
-      String name,
-      StackFiles files,
-      Optional<String> hash,
-      String by,
-      Runnable first,
-      Progress progress) {
-    update(name, files, hash, by, Saving.first(first), progress);
   }
 
   /**
@@ -341,27 +236,9 @@ public final class Stacks {
         });
   }
 
-  /**
-   * @deprecated use {@link BackupSteps#replace}
-   */
-  @Deprecated
-  public void replace(String name, StackFiles files, String by, Saving saving, Progress progress) {
-    forBackups.replace(name, files, by, saving, progress);
-  }
-
   /** Applies what a person changed in the folder. */
   public void apply(String name, String by, Progress progress) {
     apply(name, by, Saving.NONE, progress);
-  }
-
-  /**
-   * Applies what a person changed, {@code first} before that as an update does.
-   *
-   * @deprecated pass {@link Saving#first}
-   */
-  @Deprecated
-  public void apply(String name, String by, Runnable first, Progress progress) {
-    apply(name, by, Saving.first(first), progress);
   }
 
   /** Applies what a person changed, with the same care for data as an update. */
@@ -378,16 +255,6 @@ public final class Stacks {
   /** Brings an earlier version back. */
   public void rollback(String name, int version, String by, Progress progress) {
     rollback(name, version, by, Saving.NONE, progress);
-  }
-
-  /**
-   * Brings an earlier version back, {@code first} before that as an update does.
-   *
-   * @deprecated pass {@link Saving#first}
-   */
-  @Deprecated
-  public void rollback(String name, int version, String by, Runnable first, Progress progress) {
-    rollback(name, version, by, Saving.first(first), progress);
   }
 
   /** Brings an earlier version back, with the same care for data as an update. */
@@ -489,72 +356,6 @@ public final class Stacks {
   }
 
   /**
-   * Stops its containers for a while: after a crash they are started as if nothing had been.
-   *
-   * @deprecated the controller stops and resumes stacks: see {@link BackupSteps#whileQuiesced}
-   */
-  @Deprecated
-  public void halt(String name, Progress progress) {
-    change(name, progress, stack -> stack.halt(progress));
-  }
-
-  /**
-   * Stops its containers like {@link #halt}, to save its data: that is no failure meanwhile.
-   *
-   * @deprecated the controller stops and resumes stacks: see {@link BackupSteps#whileQuiesced}
-   */
-  @Deprecated
-  public void haltToSave(String name, Progress progress) {
-    change(name, progress, stack -> stack.quiesce(new Quiesce.Stop(false), progress));
-  }
-
-  /**
-   * @deprecated use {@link BackupSteps#isSaved}
-   */
-  @Deprecated
-  public boolean isSaved(String name) {
-    return forBackups.isSaved(name);
-  }
-
-  /**
-   * Starts again what {@link #halt} stopped, and waits until it is well.
-   *
-   * @deprecated the controller stops and resumes stacks: see {@link BackupSteps#whileQuiesced}
-   */
-  @Deprecated
-  public void goOn(String name, Progress progress) {
-    change(name, progress, stack -> stack.release(true, progress));
-  }
-
-  /**
-   * Does a step that a stack may be stopped for, while nobody else may change the stack. If the
-   * step fails, what it stopped and did not remove is started again.
-   *
-   * @deprecated the controller stops and resumes stacks: see {@link BackupSteps#whileQuiesced}
-   */
-  @Deprecated
-  public <T> T orGoOn(String name, Progress progress, Supplier<T> step) {
-    return alone(name, () -> controllers.of(name).orRelease(progress, step));
-  }
-
-  /**
-   * @deprecated use {@link BackupSteps#whileQuiesced}
-   */
-  @Deprecated
-  public <T> T whileQuiesced(
-      String name, Quiesce how, Progress progress, Quiesce.Copying<T> copying) throws IOException {
-    return forBackups.whileQuiesced(name, how, progress, copying);
-  }
-
-  /**
-   * @deprecated use {@link BackupSteps#exchange}
-   */
-  @Deprecated
-  public Exchanges exchange(String name, List<Place> places, Tools tools, Progress progress) {
-    return forBackups.exchange(name, places, tools, progress);
-  }
-
-  /**
    * Does something to one container, through its stack's controller if this node keeps the stack.
    *
    * @throws StackException if a hold or an operation forbids it
@@ -576,14 +377,6 @@ public final class Stacks {
     } else {
       command.run();
     }
-  }
-
-  /**
-   * @deprecated use {@link BackupSteps#undoBy}
-   */
-  @Deprecated
-  public void undoBy(UpdateBackups backups) {
-    forBackups.undoBy(backups);
   }
 
   /** Sets what shows scheduled and automatic operations as jobs. */
@@ -645,38 +438,6 @@ public final class Stacks {
     return controllers.of(name).turn(Turn.EXCLUSIVE, work);
   }
 
-  /**
-   * @deprecated use {@link BackupSteps#backUp}
-   */
-  @Deprecated
-  public <T> T backUp(String name, Supplier<T> work) {
-    return forBackups.backUp(name, work);
-  }
-
-  /**
-   * @deprecated use {@link BackupSteps#isBackedUp}
-   */
-  @Deprecated
-  public boolean isBackedUp(String name) {
-    return forBackups.isBackedUp(name);
-  }
-
-  /**
-   * @deprecated use {@link BackupSteps#afterBackup}
-   */
-  @Deprecated
-  public void afterBackup(String name, Progress progress) {
-    forBackups.afterBackup(name, progress);
-  }
-
-  /**
-   * @deprecated use {@link BackupSteps#allowing}
-   */
-  @Deprecated
-  public void allowing(String name, List<Grant> allow, String by, Runnable work) {
-    forBackups.allowing(name, allow, by, work);
-  }
-
   void change(String name, Progress progress, Consumer<StackController> work) {
     controllers.inTurn(
         name,
@@ -691,14 +452,6 @@ public final class Stacks {
   /** Tells whether a stack is this node's. */
   public boolean keeps(String name) {
     return StackNames.isOne(name) && store.exists(name);
-  }
-
-  /**
-   * @deprecated use {@link StackQueries#inSwarm}
-   */
-  @Deprecated
-  public List<Container> inSwarm() {
-    return queries.inSwarm();
   }
 
   /**
@@ -732,14 +485,6 @@ public final class Stacks {
     }
   }
 
-  /**
-   * @deprecated use {@link StackQueries#missingDisks}
-   */
-  @Deprecated
-  public Set<Path> missingDisks() {
-    return queries.missingDisks();
-  }
-
   /** Returns what backups need to know and do about the folders and disks of stacks. */
   public StackStorage storage() {
     return storage;
@@ -748,62 +493,6 @@ public final class Stacks {
   /** Returns a folder of the agent's own for what is on the way to or from stacks. */
   public Path work() {
     return store.work();
-  }
-
-  /**
-   * @deprecated use {@link StackQueries#home}
-   */
-  @Deprecated
-  public Path home(String name) {
-    return queries.home(name);
-  }
-
-  /**
-   * @deprecated use {@link BackupSteps#forget}
-   */
-  @Deprecated
-  public void forget(String name) {
-    forBackups.forget(name);
-  }
-
-  /**
-   * @deprecated use {@link StackQueries#composeFile}
-   */
-  @Deprecated
-  public String composeFile(String name) {
-    return queries.composeFile(name);
-  }
-
-  /**
-   * Notes that the work of a service came to its end by itself: it need not run any more.
-   *
-   * @deprecated {@link StackKeeper} notes that by itself
-   */
-  @Deprecated
-  public void ended(String name, String service) {
-    if (keeps(name)) {
-      controllers.exited(name, service, false);
-    }
-  }
-
-  /**
-   * Goes back to the files that were applied last, where a crash ended a change whose data were
-   * taken back, too.
-   *
-   * @param reason what is told as the stack's problem
-   * @deprecated the controller undoes an interrupted change by itself
-   */
-  @Deprecated
-  public void giveUp(String name, String reason) {
-    if (keeps(name)) {
-      controllers.inTurn(
-          name,
-          Turn.EXCLUSIVE,
-          stack -> {
-            stack.update(it -> it.with(it.operation().failed(reason)).withProblem(reason));
-            stack.admit(Progress.NONE);
-          });
-    }
   }
 
   /** Returns the files of a stack, as they are in its folder. */
@@ -824,33 +513,9 @@ public final class Stacks {
         .orElseThrow(() -> unknown(name));
   }
 
-  /**
-   * @deprecated use {@link StackQueries#images}
-   */
-  @Deprecated
-  public Set<String> images() {
-    return queries.images();
-  }
-
-  /**
-   * @deprecated use {@link StackQueries#neededImages}
-   */
-  @Deprecated
-  public List<NeededImage> neededImages(String name) {
-    return queries.neededImages(name);
-  }
-
   /** Returns the names that what is built for a service may have: it is found by either. */
   public static List<String> builtImages(String name, String service) {
     return Deployment.built(name, service);
-  }
-
-  /**
-   * @deprecated use {@link StackQueries#versions}
-   */
-  @Deprecated
-  public List<Version> versions(String name) {
-    return queries.versions(name);
   }
 
   /** Returns what an admin allowed it. */
@@ -923,14 +588,6 @@ public final class Stacks {
    */
   public void restore() {
     controllers.reconcileAll();
-  }
-
-  /**
-   * @deprecated use {@link StackQueries#isRestored}
-   */
-  @Deprecated
-  public boolean isRestored(String name) {
-    return queries.isRestored(name);
   }
 
   Journal managed(String name) {

@@ -11,6 +11,7 @@ import community.cloudy.containers.Progress;
 import community.cloudy.containers.compose.ProjectFile;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.policy.Grant;
+import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Version;
@@ -88,7 +89,6 @@ final class BackupsIT {
     return new Backups(node.saved(), node.engine(), node.stacks(), floor, SavingNode.CLOCK);
   }
 
-  @SuppressWarnings("deprecation") // Released methods must keep working.
   private static void update(Backups backups, String mark) {
     node.stacks()
         .update(
@@ -96,7 +96,7 @@ final class BackupsIT {
             files(mark),
             Optional.empty(),
             "anna",
-            () -> backups.beforeUpdate("small", Progress.NONE),
+            Saving.first(() -> backups.beforeUpdate("small", Progress.NONE)),
             Progress.NONE);
   }
 

@@ -14,6 +14,7 @@ import community.cloudy.containers.stacks.ContainerCommand;
 import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
+import community.cloudy.containers.stacks.StacksRig;
 import community.cloudy.gossip.serf.host.Exec;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -153,7 +154,6 @@ final class GoesOnIT {
   }
 
   @Test
-  @SuppressWarnings("deprecation") // Released methods must keep working.
   void aFullDiskKeepsNoStackFromItsStart() throws Exception {
     String before = running("small");
     Path filling = temp.resolve("stacks/filling");
@@ -167,10 +167,11 @@ final class GoesOnIT {
                         files("never"),
                         Optional.empty(),
                         "anna",
-                        () -> {
-                          backups.beforeUpdate("small", Progress.NONE);
-                          fill(filling);
-                        },
+                        Saving.first(
+                            () -> {
+                              backups.beforeUpdate("small", Progress.NONE);
+                              fill(filling);
+                            }),
                         Progress.NONE))
         .isInstanceOfSatisfying(
             StackException.class,
@@ -191,7 +192,6 @@ final class GoesOnIT {
   }
 
   @Test
-  @SuppressWarnings("deprecation") // Released methods must keep working.
   void whatOthersMadeRunsAfterTheNextStart() throws Exception {
     Path folder = Files.createDirectories(temp.resolve("theirs"));
     Files.write(
@@ -201,7 +201,7 @@ final class GoesOnIT {
     String before = running("theirs");
 
     // Here the agent is killed.
-    node.stacks().halt("theirs", Progress.NONE);
+    StacksRig.halt(node.stacks(), "theirs");
     assertThat(running("theirs")).isEmpty();
     node.stacks().restore();
 

@@ -17,10 +17,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
 
-/**
- * Does one operation and dies at a step. It uses released methods only, so it runs on a release
- * too.
- */
+/** Does one operation and dies at a step. */
 final class KilledAgent {
   static final int KILLED = 9;
 

@@ -58,7 +58,6 @@ final class MovesIT {
   }
 
   @Test
-  @SuppressWarnings("deprecation") // Released methods must keep working.
   void keepsItsDataWhereverTheyAre() throws Exception {
     Dockerd.needed();
     Path small = disk("small", "64k");
@@ -98,7 +97,7 @@ final class MovesIT {
       // The power fails once the copy is sure, and before it has taken the volume's place.
       Moves moves = new Moves(new StackStore(temp.resolve("stacks")), rig.engine);
       Path folder = Moves.folder(bigger, "album", Instant.EPOCH);
-      rig.stacks.halt("album", Progress.NONE);
+      StacksRig.halt(rig.stacks, "album");
       moves.copy("album", rig.stacks.data("album").own(), bigger, folder, Progress.NONE);
       rig.stacks.grant("album", new Grant(Grant.Kind.BIND, folder.toString()), "ana");
       // This is how earlier releases noted it.

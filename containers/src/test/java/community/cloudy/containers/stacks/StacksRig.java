@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** Stacks on a real engine, as an agent would have them. */
-final class StacksRig implements AutoCloseable {
+public final class StacksRig implements AutoCloseable {
   private static final Times TIMES = new Times(Duration.ofSeconds(90), Duration.ofSeconds(1));
 
   final Engine engine;
@@ -43,6 +43,11 @@ final class StacksRig implements AutoCloseable {
             %s
         """
             .formatted(Dockerd.BUSYBOX, mark, more));
+  }
+
+  /** Stops a stack as an operation does, and leaves it as a crash then would. */
+  public static void halt(Stacks stacks, String name) {
+    stacks.change(name, Progress.NONE, stack -> stack.halt(Progress.NONE));
   }
 
   /** Removes the stacks of this node, with their data. */

@@ -105,7 +105,6 @@ final class TruthIT {
   }
 
   @Test
-  @SuppressWarnings("deprecation") // Released methods must keep working.
   void whatIsStoppedHasTheTimeThatItsFileGives() {
     create(
         "s",
@@ -114,7 +113,7 @@ final class TruthIT {
             "entrypoint: [sh, -c, \"trap 'sleep 4; exit 3' TERM; sleep 10000 & wait\"]"
                 + "\n    stop_grace_period: 1s"));
 
-    stacks.halt("s", Progress.NONE);
+    StacksRig.halt(stacks, "s");
 
     assertThat(stacks.get("s").services().orElseThrow().get(0).containers())
         .extracting(container -> container.status())
@@ -124,7 +123,6 @@ final class TruthIT {
   }
 
   @Test
-  @SuppressWarnings("deprecation") // Released methods must keep working.
   void whatIsNeededIsStoppedAfterWhatNeedsIt() throws Exception {
     String slow = SERVER.replace("'exit 0'", "'sleep 1; exit 0'");
     create(
@@ -138,7 +136,7 @@ final class TruthIT {
             dockerd.container("s", "b-app"),
             dockerd.container("s", "a-db"));
 
-    stacks.halt("s", Progress.NONE);
+    StacksRig.halt(stacks, "s");
 
     List<Instant> ends = new ArrayList<>();
     for (String id : ids) {
