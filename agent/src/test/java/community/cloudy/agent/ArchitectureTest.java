@@ -206,12 +206,7 @@ final class ArchitectureTest {
 
   @ArchTest
   static final ArchRule listenersAreLent =
-      noClasses()
-          .that()
-          .resideOutsideOfPackage("community.cloudy.services.spi.web")
-          .should()
-          .dependOnClassesThat(
-              resideInAPackage("com.sun.net.httpserver..").or(nameMatching(".*\\.HttpDoor")));
+      noClasses().should().dependOnClassesThat().resideInAPackage("com.sun.net.httpserver..");
 
   @ArchTest
   static final ArchRule theAgentKnowsNoModule =

@@ -5,7 +5,7 @@ import java.util.Set;
 
 /**
  * What a module sees of the node beside Java. The loader holds a plug-in to it, and a test the
- * modules that come with Cloudy. What a release has here stays.
+ * modules that come with Cloudy.
  */
 final class Contract {
   private static final String OURS = "community.cloudy.";
