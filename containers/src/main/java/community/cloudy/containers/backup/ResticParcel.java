@@ -13,7 +13,6 @@ import community.cloudy.containers.data.Changes;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;
-import community.cloudy.containers.policy.Source;
 import community.cloudy.containers.stacks.Quiesce;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;

@@ -17,8 +17,9 @@ final class Findings {
   private final Exceptions exceptions;
   private final List<Refusal> refusals = new ArrayList<>();
 
-  Findings(Source source, Exceptions exceptions) {
-    this(source::find, exceptions);
+  /** Collects refusals that name no file or line. */
+  Findings(Exceptions exceptions) {
+    this(key -> new MergedModel.Place("", 0), exceptions);
   }
 
   Findings(Function<Key, MergedModel.Place> places, Exceptions exceptions) {

@@ -63,10 +63,9 @@ public final class Policy {
    * Judges a Compose project.
    *
    * @param model as Compose resolved it: nothing extended, included or to be substituted
-   * @param source what the person wrote, for lines; {@link Source#NONE} if it is not there
    */
-  public Judgement judge(Yaml.Fields model, Source source, Scope scope) {
-    return judge(model, new Findings(source, scope.exceptions()), scope);
+  public Judgement judge(Yaml.Fields model, Scope scope) {
+    return judge(model, new Findings(scope.exceptions()), scope);
   }
 
   /** Judges the same, with the lines of the files that it was merged from. */
@@ -116,7 +115,7 @@ public final class Policy {
 
   /** Judges a container that somebody wants. */
   public Asked judge(ContainerRequest wanted, Scope scope) {
-    Findings findings = new Findings(Source.NONE, scope.exceptions());
+    Findings findings = new Findings(scope.exceptions());
     Judging judging = new Judging(settings(), scope, findings);
     ContainerRequest request = RequestDefaults.apply(wanted, judging);
     Set<String> unknown = new LinkedHashSet<>(request.privileges().namespaces().keySet());
@@ -140,7 +139,7 @@ public final class Policy {
       Collection<Volume> volumes,
       Scope scope,
       Supplier<String> defaultRuntime) {
-    Findings findings = new Findings(Source.NONE, scope.exceptions());
+    Findings findings = new Findings(scope.exceptions());
     Judging judging = new Judging(settings(), scope, findings);
     // In one order, so that what is refused reads the same each time.
     Map<String, Object> host = new TreeMap<>(made.hostConfig());
@@ -163,20 +162,9 @@ public final class Policy {
     return !HostRules.RUNC.contains(runtime.toString()) && !runtime.equals(defaultRuntime.get());
   }
 
-  /**
-   * Returns the keys of {@code source} that this node does not know, where Compose does neither.
-   */
-  public List<Refusal> unknown(Source source, Scope scope) {
-    return unknown(judge(source.whole(), source, scope));
-  }
-
-  /** Returns the same of a merged model. */
+  /** Returns the written keys that this node does not know, where Compose does neither. */
   public List<Refusal> unknown(MergedModel written, Scope scope) {
-    return unknown(judge(written.model(), written, scope));
-  }
-
-  private static List<Refusal> unknown(Judgement judged) {
-    return judged.refusals().stream()
+    return judge(written.model(), written, scope).refusals().stream()
         .filter(refusal -> refusal.why().code().equals(Findings.UNKNOWN.code()))
         // Compose takes this one out when it succeeds.
         .filter(refusal -> !refusal.key().endsWith(".env_file"))
@@ -213,8 +201,7 @@ public final class Policy {
     }
     Map<String, Yaml.Field> result = new LinkedHashMap<>();
     // What is refused was said while judging; the defaults only rewrite.
-    Judging silent =
-        new Judging(settings(), judging.scope(), new Findings(Source.NONE, Exceptions.NONE));
+    Judging silent = new Judging(settings(), judging.scope(), new Findings(Exceptions.NONE));
     for (String name : services.fields().keySet()) {
       new ServiceRules(judging, model, mounts, name).judge();
       Yaml.Fields service = services.object(name);

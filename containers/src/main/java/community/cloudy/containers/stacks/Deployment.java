@@ -13,7 +13,6 @@ import community.cloudy.containers.policy.Policy;
 import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.policy.Refusal;
 import community.cloudy.containers.policy.Scope;
-import community.cloudy.containers.policy.Source;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.policy.YamlReader;
 import community.cloudy.containers.stacks.deploy.Kills;
@@ -87,7 +86,7 @@ final class Deployment {
    * @throws PolicyException if it is not allowed now: an exception can be withdrawn
    */
   Yaml.Fields allowed(Yaml.Fields run, StackFiles files, Scope scope) {
-    return policy.judge(DerivedAddresses.dropped(run, files), Source.NONE, scope).allowed();
+    return policy.judge(DerivedAddresses.dropped(run, files), scope).allowed();
   }
 
   /** Returns the same with names for the volumes that have none; the images must be here. */

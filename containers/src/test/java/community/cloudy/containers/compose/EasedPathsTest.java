@@ -7,7 +7,6 @@ import community.cloudy.containers.policy.Mount;
 import community.cloudy.containers.policy.Policy;
 import community.cloudy.containers.policy.Scope;
 import community.cloudy.containers.policy.Settings;
-import community.cloudy.containers.policy.Source;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.policy.YamlWriter;
 import java.nio.file.Path;
@@ -144,7 +143,7 @@ final class EasedPathsTest {
         continue;
       }
       Yaml volume = resolved(items.items().get(0));
-      if (POLICY.judge(model(volume), Source.NONE, scope).refusals().isEmpty()) {
+      if (POLICY.judge(model(volume), scope).refusals().isEmpty()) {
         allowed++;
         assertThat(Mount.of(volume).filter(EasedPathsTest::reachesOut)).as("%s", written).isEmpty();
       }

@@ -144,7 +144,7 @@ final class MadePolicyTest {
   }
 
   private static List<String> judged(Map<String, Object> host) {
-    Findings findings = new Findings(Source.NONE, Exceptions.NONE);
+    Findings findings = new Findings(Exceptions.NONE);
     new HostRules(new Judging(SETTINGS, scope(), findings)).judge(host);
     return findings.refusals().stream().map(Refusal::key).toList();
   }

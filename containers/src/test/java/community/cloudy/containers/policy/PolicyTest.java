@@ -43,15 +43,13 @@ final class PolicyTest {
             });
     Policy.Judgement judgement =
         POLICY.judge(
-            YamlReader.read("test", "services: {a: {image: x, volumes: ['/home/ana:/x']}}"),
-            Source.NONE,
-            scope);
+            YamlReader.read("test", "services: {a: {image: x, volumes: ['/home/ana:/x']}}"), scope);
     assertThat(judgement.refusals()).hasSize(1);
     assertThat(judgement.refusals().get(0).remedy()).contains("named volume");
   }
 
   private static Policy.Judgement judge(String yaml, String... grants) {
-    return POLICY.judge(YamlReader.read("test", yaml), Source.NONE, scope(grants));
+    return POLICY.judge(YamlReader.read("test", yaml), scope(grants));
   }
 
   private static Policy.Judgement service(String keys, String... grants) {
@@ -119,7 +117,7 @@ final class PolicyTest {
     String model =
         "{services: {a: {image: x}}, networks: {n: {driver_opts: {com.docker.network.bridge.name: br-mail}}}}";
 
-    assertThat(POLICY.judge(YamlReader.read("test", model), Source.NONE, scope(grant)).refusals())
+    assertThat(POLICY.judge(YamlReader.read("test", model), scope(grant)).refusals())
         .hasSize(refusals);
   }
 
@@ -213,8 +211,7 @@ final class PolicyTest {
                 + "entrypoint: [sh], deploy: {replicas: 2, resources: {limits: {memory: 64m}}}");
 
     Policy.Judgement second =
-        POLICY.judge(
-            YamlReader.read("run", YamlWriter.write(first.allowed())), Source.NONE, scope());
+        POLICY.judge(YamlReader.read("run", YamlWriter.write(first.allowed())), scope());
 
     assertThat(YamlWriter.write(second.allowed())).isEqualTo(YamlWriter.write(first.allowed()));
     assertThat(YamlWriter.write(first.allowed()))

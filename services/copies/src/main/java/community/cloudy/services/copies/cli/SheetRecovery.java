@@ -1,6 +1,5 @@
 package community.cloudy.services.copies.cli;
 
-import community.cloudy.containers.policy.Source;
 import community.cloudy.services.copies.http.RecoveryPeers;
 import community.cloudy.services.copies.http.Wire;
 import community.cloudy.services.copies.keys.RecoveryKey;
