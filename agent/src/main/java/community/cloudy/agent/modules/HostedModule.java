@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -398,10 +397,6 @@ final class HostedModule<C extends Record, I extends ServiceInstance<C>> {
 
   private List<Issue> issuesOf(I running) {
     List<Issue> all = new ArrayList<>(running.issues());
-    Map<String, String> alerts = new TreeMap<>(running.alerts());
-    all.forEach(issue -> alerts.remove(issue.subject()));
-    alerts.forEach(
-        (name, text) -> all.add(Issue.failing(name, Message.uncoded(text), clock.instant())));
     config
         .flatMap(it -> networks.issue(module, it.settings(), clock.instant()))
         .ifPresent(all::add);

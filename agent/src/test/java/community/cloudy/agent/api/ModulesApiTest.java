@@ -160,7 +160,7 @@ final class ModulesApiTest {
 
   @ParameterizedTest
   @CsvSource({"hoarse, module-alert, voice", "mute, it-failed, module echo"})
-  void aReleasedModulesAlertIsAnIssueForEveryReader(String word, String code, String subject)
+  void aModulesIssueReachesEveryReader(String word, String code, String subject)
       throws IOException {
     send(
         Role.ADMIN,

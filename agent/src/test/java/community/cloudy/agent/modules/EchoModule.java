@@ -2,11 +2,13 @@ package community.cloudy.agent.modules;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
+import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.services.spi.Access;
 import community.cloudy.services.spi.Descriptor;
+import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.RunMode;
@@ -16,11 +18,11 @@ import community.cloudy.services.spi.ServiceInstance;
 import community.cloudy.services.spi.ServiceModule;
 import community.cloudy.services.spi.Status;
 import community.cloudy.services.spi.settings.Setting;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A module of the tests: it says what it is told to, and refuses to say "bad". */
@@ -118,12 +120,13 @@ public final class EchoModule implements ServiceModule<EchoModule.Words, EchoMod
     }
 
     @Override
-    public SortedMap<String, String> alerts() {
+    public List<Issue> issues() {
       if (words.word().equals("mute")) {
         throw new IllegalStateException("no voice");
       }
-      return new TreeMap<>(
-          words.word().equals("hoarse") ? Map.of("voice", "It is hoarse.") : Map.of());
+      return words.word().equals("hoarse")
+          ? List.of(Issue.failing("voice", Message.uncoded("It is hoarse."), Instant.EPOCH))
+          : List.of();
     }
 
     @Override

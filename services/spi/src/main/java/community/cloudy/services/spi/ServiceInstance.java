@@ -1,10 +1,8 @@
 package community.cloudy.services.spi;
 
 import community.cloudy.services.spi.restore.OffSite;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 
 /**
  * A module at work.
@@ -24,20 +22,8 @@ public interface ServiceInstance<C extends Record> extends AutoCloseable {
   Status status();
 
   /**
-   * Returns what the node's owner is to be told of besides the service's own health, such as a
-   * device that it watches. Each is sent once when it has been here for a minute or two, and once
-   * more, as "NAME works again", when it is gone. Cheap, from any thread.
-   *
-   * @return sentences, by a short name that stays while it lasts
-   */
-  default SortedMap<String, String> alerts() {
-    return Collections.emptySortedMap();
-  }
-
-  /**
-   * Returns what is wrong besides the service's own health. The node adds each of {@link #alerts}
-   * whose name is not a subject here. Cheap, from any thread; call {@link ModuleContext#changed}
-   * when the list changes.
+   * Returns what is wrong besides the service's own health. Cheap, from any thread; call {@link
+   * ModuleContext#changed} when the list changes.
    */
   default List<Issue> issues() {
     return List.of();
