@@ -34,9 +34,7 @@ public final class EnglishPhrasebook implements Phrasebook {
   /** Reads them. */
   public EnglishPhrasebook() {
     List<Known> all = new ArrayList<>();
-    // In this order, so that a current phrase wins over a former one that reads the same.
     Phrases.all().forEach((code, sentence) -> add(code, sentence, all));
-    Phrases.former().forEach((sentence, code) -> add(code, sentence, all));
     all.sort(Comparator.comparingInt(Known::letters).reversed());
     beginWithValue = all.stream().filter(one -> one.start.isEmpty()).toList();
     byFirst =

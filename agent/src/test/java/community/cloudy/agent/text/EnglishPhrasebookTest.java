@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.base.Message;
-import community.cloudy.base.Phrases;
 import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.json.RecordJson;
 import community.cloudy.services.spi.json.Said;
@@ -38,11 +37,11 @@ final class EnglishPhrasebookTest {
       delimiter = '=',
       value = {
         "no answer in time = no-answer-in-time()",
-        "Caddy has ended: exit 1 = caddy-has-ended(exit 1)",
+        "Caddy has exited: exit 1 = caddy-has-ended(exit 1)",
         "must be a number from 1 to 9 = number-bounds(1 | 9)",
-        "port 80 is in use. Take another, or leave it empty = port-in-use(80)",
+        "port 80 is in use. Choose another, or leave it empty = port-in-use(80)",
         "3 of 4 devices answer = devices-answer(3 | 4)",
-        "Could not write /a: b: c. Make room. = not-written-make-room(/a | b: c)",
+        "Could not write /a: b: c. Free up disk space. = not-written-make-room(/a | b: c)",
         "answered in 5 ms = answered-in( | 5 ms)",
       })
   void findsTheValuesInOrder(String text, String expected) {
@@ -63,7 +62,7 @@ final class EnglishPhrasebookTest {
 
   @Test
   void aValueMayBeASentenceAndSoOnFourDeep() {
-    assertThat(found("Could not start web: Caddy has ended: no answer"))
+    assertThat(found("Could not start web: Caddy has exited: no answer"))
         .isEqualTo("not-started(web | caddy-has-ended(no-answer()))");
     assertThat(found("it failed: it failed: it failed: it failed: no answer"))
         .isEqualTo("it-failed(it-failed(it-failed(it-failed(no answer))))");
@@ -75,11 +74,11 @@ final class EnglishPhrasebookTest {
         "",
         "healthy",
         "Caddy",
-        "Caddy has ended",
-        "My Caddy has ended: exit 1",
-        "caddy has ended: exit 1",
+        "Caddy has exited",
+        "My Caddy has exited: exit 1",
+        "caddy has exited: exit 1",
         "No answer in time",
-        "port  is in use. Take another, or leave it",
+        "port  is in use. Choose another, or leave it",
       })
   void whatOthersSayWithSomeOfTheSameWordsIsNotKnown(String text) {
     assertThat(phrases.find(text)).isEmpty();
@@ -87,7 +86,7 @@ final class EnglishPhrasebookTest {
 
   @Test
   void aStrangersBracesAreWhatStandsThere() {
-    assertThat(found("Caddy has ended: {} {2}\n<b>")).isEqualTo("caddy-has-ended({} {2}\n<b>)");
+    assertThat(found("Caddy has exited: {} {2}\n<b>")).isEqualTo("caddy-has-ended({} {2}\n<b>)");
   }
 
   private record Report(
@@ -101,7 +100,7 @@ final class EnglishPhrasebookTest {
     JsonNode known =
         RecordJson.of(
             new Report(
-                "Caddy has ended: no answer",
+                "Caddy has exited: no answer",
                 Optional.of("none yet"),
                 Map.of("a", "yes"),
                 List.of("yes", "so be it")));
@@ -111,7 +110,7 @@ final class EnglishPhrasebookTest {
     assertThat(Json.text(known))
         .isEqualTo(
             """
-            {"evidence":"Caddy has ended: no answer",\
+            {"evidence":"Caddy has exited: no answer",\
             "evidence_said":{"code":"caddy-has-ended","values":\
             [{"text":"no answer","said":{"code":"no-answer","values":[]}}]},\
             "problem":"none yet","problem_said":{"code":"none-yet","values":[]},\
@@ -134,25 +133,5 @@ final class EnglishPhrasebookTest {
         .hasValue("not-read(a: b | stack-busy(start))");
     assertThat(Said.of(stored).map(EnglishPhrasebookTest::written))
         .hasValue("not-read(yes | no-answer())");
-  }
-
-  @Test
-  void aFormerWordingStillFindsItsCodeAndValues() {
-    assertThat(found("Something is being done to the stack wiki. Wait for its end."))
-        .isEqualTo("stack-busy(wiki)");
-    assertThat(found("Another operation is running on the stack wiki. Wait until it has finished."))
-        .isEqualTo("stack-busy(wiki)");
-  }
-
-  @Test
-  void everyFormerWordingHasACodeWithAsManyValues() {
-    assertThat(Phrases.former())
-        .isNotEmpty()
-        .allSatisfy(
-            (text, code) ->
-                assertThat(Phrases.all().getOrDefault(code, "").split("\\{}", -1))
-                    .as(code)
-                    .hasSameSizeAs(text.split("\\{}", -1)));
-    assertThat(Phrases.all()).containsKeys(Phrases.former().values().toArray(String[]::new));
   }
 }

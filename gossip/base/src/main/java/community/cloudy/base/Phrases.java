@@ -20,7 +20,6 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class Phrases {
   private static final String FILE = "META-INF/cloudy/phrases.json";
-  private static final String FORMER = "META-INF/cloudy/former-phrases.json";
   private static final int MAX_BYTES = 1 << 20;
   private static final Map<String, String> KNOWN = new ConcurrentHashMap<>();
   private static final Map<String, String> VIEW = Collections.unmodifiableMap(KNOWN);
@@ -42,24 +41,10 @@ public final class Phrases {
    * @throws UncheckedIOException if a file is not a JSON object of strings
    */
   public static void load(ClassLoader loader) {
-    read(loader, FILE, KNOWN);
-  }
-
-  /**
-   * Returns the codes of phrases as they were worded before, by that wording. Stored texts and
-   * older nodes still use them.
-   */
-  public static Map<String, String> former() {
-    Map<String, String> codes = new HashMap<>();
-    read(Phrases.class.getClassLoader(), FORMER, codes);
-    return codes;
-  }
-
-  private static void read(ClassLoader loader, String name, Map<String, String> into) {
     try {
-      for (URL file : Collections.list(loader.getResources(name))) {
+      for (URL file : Collections.list(loader.getResources(FILE))) {
         try (InputStream in = file.openStream()) {
-          parse(new String(in.readNBytes(MAX_BYTES), UTF_8)).forEach(into::putIfAbsent);
+          parse(new String(in.readNBytes(MAX_BYTES), UTF_8)).forEach(KNOWN::putIfAbsent);
         }
       }
     } catch (IOException e) {
