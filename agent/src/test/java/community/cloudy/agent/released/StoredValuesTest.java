@@ -33,8 +33,10 @@ final class StoredValuesTest {
   /** Values that a migration moves elsewhere, each as a regular expression for "FILE VALUE". */
   private static final List<String> MIGRATED =
       List.of(
-          // LegacyMarkers moves it into the stack's record.
-          ".*/stack.json /halted = false");
+          // LegacyMarkers moves them into the stack's record.
+          ".*/stack.json /(halted = false|intended = 0)",
+          // A manifest is written in the newest format.
+          ".*json (/manifest)?/format = [12]");
 
   private static final FileTime NEVER = FileTime.fromMillis(0);
 

@@ -68,10 +68,7 @@ public record Manifest(
   static final String DATA = "data/";
   static final String IMAGES = "images/";
   private static final int FORMAT = 3;
-  // What a stack without images of its own needs no more than.
-  private static final int WITHOUT_IMAGES = 2;
-  // What a stack without a folder of data needs no more than; earlier versions read it.
-  private static final int SIMPLE = 1;
+  private static final int FIRST_FORMAT = 1;
   private static final int MAX_PARTS = 128;
   private static final int MAX_PLACE = 4096;
   private static final ObjectMapper MAPPER =
@@ -418,11 +415,7 @@ public record Manifest(
 
   public byte[] write() {
     ObjectNode root = MAPPER.createObjectNode();
-    boolean simple =
-        composeFile.equals(StackFiles.COMPOSE)
-            && data.stream().noneMatch(it -> it.volume().equals(Place.STACK_FOLDER));
-    int format = savedImages.isEmpty() ? simple ? SIMPLE : WITHOUT_IMAGES : FORMAT;
-    root.put("format", format).put("stack", stack).put("made", made.toString());
+    root.put("format", FORMAT).put("stack", stack).put("made", made.toString());
     root.put("reason", reason);
     files.forEach(part -> put(root.withArray("files").addObject(), part));
     data.forEach(volume -> put(root.withArray("data").addObject(), volume));
@@ -479,7 +472,7 @@ public record Manifest(
     try (JsonParser parser = MAPPER.createParser(json)) {
       JsonNode root = MAPPER.readTree(parser);
       int format = root.path("format").asInt();
-      if (format < SIMPLE || format > FORMAT) {
+      if (format < FIRST_FORMAT || format > FORMAT) {
         throw new IllegalArgumentException("its format is not known here");
       }
       List<Part> files = new ArrayList<>();

@@ -294,8 +294,6 @@ public final class StackStore {
     try {
       SafeFile.createFolder(state(name));
       ObjectNode json = Mappers.LENIENT.valueToTree(journal);
-      // An earlier release finishes an update by this field.
-      json.put("intended", journal.state().intended());
       StateFile<ObjectNode> stored = StateFile.object(file, MAX_RECORD);
       try {
         stored.write(json);

@@ -145,12 +145,6 @@ final class OwnershipTest {
   }
 
   @Test
-  void namingTheOwnerKeepsTheFormatThatEveryReleaseReads() {
-    assertThat(new String(named("wiki", "").write(), StandardCharsets.UTF_8))
-        .contains("\"format\" : 1");
-  }
-
-  @Test
   void tenantsPortsAreFrom26000To31999() {
     assertThat(List.of(25_999, 26_000, 31_999, 32_000))
         .map(port -> newBox.mayBeTenants(older("joan-wiki", port)))
