@@ -378,10 +378,6 @@ final class Agent implements AutoCloseable {
     return node.community();
   }
 
-  ModuleHost modules() {
-    return node.modules();
-  }
-
   Updates updates() {
     return node.updates();
   }

@@ -1,6 +1,7 @@
 package community.cloudy.agent;
 
 import community.cloudy.agent.community.Services;
+import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.Discovery;
 import community.cloudy.gossip.discovery.DiscoveryException;
 import community.cloudy.gossip.discovery.DiscoveryException.Code;
@@ -92,7 +93,8 @@ public final class FakeServices implements Services {
   @Override
   public void announce(ServiceSpec spec, boolean replace) {
     if (!replace && own.containsKey(spec.id())) {
-      throw new DiscoveryException(Code.EXISTS, "There is one called " + spec.id() + ".");
+      throw new DiscoveryException(
+          Code.EXISTS, Message.uncoded("There is one called " + spec.id() + "."));
     }
     own.put(spec.id(), spec);
   }
@@ -100,7 +102,8 @@ public final class FakeServices implements Services {
   @Override
   public void withdraw(String id) {
     if (own.remove(id) == null) {
-      throw new DiscoveryException(Code.UNKNOWN, "There is none called " + id + ".");
+      throw new DiscoveryException(
+          Code.UNKNOWN, Message.uncoded("There is none called " + id + "."));
     }
   }
 
@@ -141,7 +144,7 @@ public final class FakeServices implements Services {
                             .filter(key -> key.fingerprint().equals(fingerprint))
                             .isPresent());
     if (!claimed) {
-      throw new DiscoveryException(Code.UNKNOWN, "Nobody claims " + node + ".");
+      throw new DiscoveryException(Code.UNKNOWN, Message.uncoded("Nobody claims " + node + "."));
     }
   }
 

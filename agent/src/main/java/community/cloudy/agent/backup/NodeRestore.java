@@ -63,25 +63,6 @@ public final class NodeRestore {
   }
 
   /**
-   * Restores.
-   *
-   * @return what it was a backup of
-   * @throws IOException if it cannot be used, there is no room, or an agent runs here; nothing has
-   *     changed
-   */
-  public Saved restore() throws IOException {
-    try (StateFolder held = StateFolder.open(state)) {
-      Saved saved = read();
-      exchange(held, saved);
-      return saved;
-    } catch (StateException e) {
-      throw new IOException(e.getMessage(), e);
-    } finally {
-      discard();
-    }
-  }
-
-  /**
    * Reads and checks all of it, and writes it beside; an agent may run here meanwhile.
    *
    * @return what it is a backup of

@@ -17,12 +17,10 @@ public final class DeclaredPackages {
 
   private DeclaredPackages() {}
 
-  /** Returns the packages of which no file is below {@code root}. */
-  public static List<String> missing(ServiceModule<?, ?> module, Path root) {
-    return missing(module.getClass(), module.descriptor().id(), root);
-  }
-
-  /** Does the same for what the jar of {@code owner} declares as {@code id}. */
+  /**
+   * Returns the packages of which no file is below {@code root}, among those that the jar of {@code
+   * owner} declares as {@code id}.
+   */
   public static List<String> missing(Class<?> owner, String id, Path root) {
     return rows(owner, id).stream()
         .filter(

@@ -66,11 +66,6 @@ final class ApiClient implements Api {
     void heard(String method, String path, String mediaType, HttpAnswer answer);
   }
 
-  /** Makes one that does not say who calls. */
-  ApiClient(ApiAddress address) {
-    this(address, Optional.empty(), Optional.empty());
-  }
-
   /**
    * Makes one.
    *

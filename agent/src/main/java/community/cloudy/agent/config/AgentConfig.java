@@ -35,32 +35,6 @@ public record AgentConfig(
     LogConfig log,
     Optional<Integer> peerPort,
     List<ServiceSpec> announcements) {
-  /** Makes one with the default peer port and no announcements. */
-  public AgentConfig(
-      NodeConfig node,
-      GossipConfig gossip,
-      DiscoveryConfig discovery,
-      ApiConfig api,
-      AuthConfig auth,
-      ContainersConfig containers,
-      ModulesConfig modules,
-      AlertsConfig alerts,
-      PublicPageConfig publicPage,
-      LogConfig log) {
-    this(
-        node,
-        gossip,
-        discovery,
-        api,
-        auth,
-        containers,
-        modules,
-        alerts,
-        publicPage,
-        log,
-        Optional.empty(),
-        List.of());
-  }
 
   /** Returns the files with keys and passwords that it names. */
   public Stream<Path> secretFiles() {

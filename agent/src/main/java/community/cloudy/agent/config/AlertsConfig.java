@@ -28,16 +28,6 @@ public record AlertsConfig(
   /** The mail server while none is set: this machine's own, if it has one. */
   public static final String NO_SERVER = "smtp://127.0.0.1";
 
-  /** Makes one for alerts in English. */
-  public AlertsConfig(
-      List<URI> to,
-      URI mailServer,
-      Optional<Secret> mailPassword,
-      Optional<Path> mailPasswordFile,
-      Optional<String> mailFrom) {
-    this(to, mailServer, mailPassword, mailPasswordFile, mailFrom, Language.EN);
-  }
-
   /** Copies the list. */
   public AlertsConfig {
     to = List.copyOf(to);

@@ -29,14 +29,4 @@ public record AppsConfig(
     trustedKeys = List.copyOf(trustedKeys);
     allowedHosts = Set.copyOf(allowedHosts);
   }
-
-  /** Returns one that leaves the form of backups to what there is. */
-  public AppsConfig(
-      List<PublicKey> trustedKeys,
-      Set<String> allowedHosts,
-      Optional<Path> backups,
-      long keepFree,
-      boolean saveBeforeUpdate) {
-    this(trustedKeys, allowedHosts, backups, keepFree, saveBeforeUpdate, Optional.empty());
-  }
 }

@@ -1,7 +1,6 @@
 package community.cloudy.agent.config;
 
 import community.cloudy.containers.engine.Limits;
-import community.cloudy.containers.engine.SubnetPool;
 import community.cloudy.settings.Network;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,15 +23,4 @@ public record ContainersConfig(
     Limits limits,
     Optional<Duration> pruneAfter,
     AppsConfig apps,
-    Optional<Network> subnets) {
-  /** Makes one with the default subnets. */
-  public ContainersConfig(
-      Optional<Path> engine,
-      Optional<Path> registryCredentialsFile,
-      Limits limits,
-      Optional<Duration> pruneAfter,
-      AppsConfig apps) {
-    this(
-        engine, registryCredentialsFile, limits, pruneAfter, apps, Optional.of(SubnetPool.DEFAULT));
-  }
-}
+    Optional<Network> subnets) {}

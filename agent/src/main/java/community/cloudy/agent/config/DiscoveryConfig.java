@@ -36,16 +36,4 @@ public record DiscoveryConfig(
     lists = List.copyOf(lists);
     revokers = Set.copyOf(revokers);
   }
-
-  /** Makes one without revokers. */
-  public DiscoveryConfig(
-      boolean legacyTag,
-      boolean mdns,
-      Set<String> trustedKeys,
-      Duration hideAfter,
-      boolean witness,
-      boolean tellRuns,
-      List<String> lists) {
-    this(legacyTag, mdns, trustedKeys, hideAfter, witness, tellRuns, lists, Set.of());
-  }
 }

@@ -31,11 +31,6 @@ public record ModulesConfig(
   /** The keys that every module has beside its own. */
   static final Set<String> SHARED = Set.of("enabled", "run", "announce");
 
-  /** Makes one for a community in private ranges. */
-  public ModulesConfig(Plugins plugins, SortedMap<String, ModuleConfig> settings) {
-    this(plugins, settings, List.of());
-  }
-
   /** Copies the map. */
   public ModulesConfig {
     settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));

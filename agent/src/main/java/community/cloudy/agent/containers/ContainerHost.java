@@ -55,7 +55,6 @@ public final class ContainerHost implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ContainerHost.class);
 
   private final Engine engine;
-  private final Policy policy;
   private final Containers containers;
   private final Adopted adopted;
   private final Stacks stacks;
@@ -74,7 +73,6 @@ public final class ContainerHost implements AutoCloseable {
 
   private ContainerHost(
       Engine engine,
-      Policy policy,
       Containers containers,
       Adopted adopted,
       Stacks stacks,
@@ -86,7 +84,6 @@ public final class ContainerHost implements AutoCloseable {
       InetAddress address) {
     this.address = new AtomicReference<>(address);
     this.engine = engine;
-    this.policy = policy;
     this.containers = containers;
     this.adopted = adopted;
     this.stacks = stacks;
@@ -188,7 +185,6 @@ public final class ContainerHost implements AutoCloseable {
     ContainerHost host =
         new ContainerHost(
             engine,
-            policy,
             containers,
             adopted,
             stacks,
@@ -231,12 +227,7 @@ public final class ContainerHost implements AutoCloseable {
     return engine;
   }
 
-  /** Returns what may run here. */
-  public Policy policy() {
-    return policy;
-  }
-
-  /** Returns the door to single containers under that policy. */
+  /** Returns the door to single containers under the node's policy. */
   public Containers containers() {
     return containers;
   }

@@ -1,8 +1,6 @@
 package community.cloudy.agent.events;
 
-import java.util.Arrays;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /** What an event is about: part of the API, in the words of {@link #text}. */
 public enum EventType {
@@ -46,22 +44,5 @@ public enum EventType {
   /** Returns its name in the API, such as {@code member-join}. */
   public String text() {
     return text;
-  }
-
-  /**
-   * Reads a name from the API.
-   *
-   * @throws IllegalArgumentException if there is no such type; the message lists all
-   */
-  public static EventType parse(String text) {
-    return Arrays.stream(values())
-        .filter(type -> type.text.equals(text))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    Arrays.stream(values())
-                        .map(EventType::text)
-                        .collect(Collectors.joining(", ", "must be one of ", ""))));
   }
 }

@@ -171,9 +171,4 @@ public final class StateFolder implements AutoCloseable {
       throw new StateException("Could not release the state folder " + path + ": " + e, e);
     }
   }
-
-  /** Tells whether {@code name} exists within the folder. */
-  boolean has(String name) {
-    return Files.exists(file(name));
-  }
 }

@@ -85,18 +85,11 @@ public final class Invitations implements AutoCloseable {
   }
 
   /**
-   * Lets one node in.
+   * Lets one node in, and tells it what holds when it asks, which may be days later.
    *
    * @param listen the address at which the door opens
-   * @param host at which others reach it
    * @throws IOException if no door can be opened
    */
-  public Made make(InetAddress listen, String host, Duration valid, Welcome welcome)
-      throws IOException {
-    return make(listen, port -> List.of(new HostPort(host, port)), valid, () -> welcome);
-  }
-
-  /** Lets one node in, and tells it what holds when it asks, which may be days later. */
   public synchronized Made make(
       InetAddress listen,
       IntFunction<List<HostPort>> places,

@@ -103,7 +103,6 @@ public final class ModuleHost implements AutoCloseable {
   private final Object configuring = new Object();
   private boolean begun;
   private volatile boolean runsContainers;
-  private volatile Map<String, String> notAnnounced = Map.of();
 
   private ModuleHost(
       ModulesConfig config,
@@ -415,7 +414,7 @@ public final class ModuleHost implements AutoCloseable {
     Map<String, Optional<Health>> exits = new HashMap<>();
     groups.forEach((id, group) -> exits.put(id, group.takeExit()));
     List<ModuleState> states = states();
-    notAnnounced = announcer.update(states, areAll);
+    Map<String, String> notAnnounced = announcer.update(states, areAll);
     modules.values().forEach(module -> module.notAnnounced(notAnnounced));
     for (ModuleState state : states) {
       String id = state.descriptor().id();
@@ -528,11 +527,6 @@ public final class ModuleHost implements AutoCloseable {
     return all().stream()
         .filter(module -> module.takesPort(port))
         .anyMatch(module -> state(module.descriptor().id()).phase() != ModuleState.Phase.DISABLED);
-  }
-
-  /** Returns why services of modules are not announced, by id. */
-  public Map<String, String> notAnnounced() {
-    return notAnnounced;
   }
 
   /**

@@ -38,16 +38,6 @@ public record ModuleState(
     subjects = List.copyOf(subjects);
   }
 
-  /** Makes one without issues. */
-  public ModuleState(
-      Descriptor descriptor,
-      Optional<ModuleConfig> config,
-      Phase phase,
-      Status status,
-      Instant since) {
-    this(descriptor, config, phase, status, since, List.of(), false, List.of());
-  }
-
   /**
    * Returns its health for the owner. Neighbours are told that of {@link #status}, because a
    * service that still answers must not be hidden from them.

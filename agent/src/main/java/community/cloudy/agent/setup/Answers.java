@@ -39,12 +39,10 @@ public record Answers(
     ldap = List.copyOf(ldap);
   }
 
-  /** Returns the configuration, for a person to read and change. */
-  public String yaml() {
-    return yaml(SharedSettings.NONE);
-  }
-
-  /** Returns the same with what an invitation has brought. */
+  /**
+   * Returns the configuration, with what an invitation has brought, for a person to read and
+   * change.
+   */
   public String yaml(SharedSettings shared) {
     return """
     # The configuration of this node, as "cloudy setup" wrote it. Change it by hand: keys that

@@ -70,12 +70,7 @@ public final class Updates implements AutoCloseable {
       @Doc("The version in its catalogue; only if it differs.") Optional<String> newest,
       When when,
       @Doc("Neighbours' reports on the newest version, or else on the installed one.") Trial trial,
-      @Doc("Why the installed version should no longer be relied on.") List<AppWarning> warnings) {
-    /** Describes one without warnings. */
-    public Standing(String stack, String version, Optional<String> newest, When when, Trial trial) {
-      this(stack, version, newest, when, trial, List.of());
-    }
-  }
+      @Doc("Why the installed version should no longer be relied on.") List<AppWarning> warnings) {}
 
   record Kept(List<Runs.Run> runs, Map<String, When> when) {}
 

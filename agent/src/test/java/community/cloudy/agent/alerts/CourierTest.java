@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import community.cloudy.agent.config.AlertsConfig;
 import community.cloudy.base.Message;
+import community.cloudy.containers.apps.Language;
 import community.cloudy.services.spi.Ports;
 import community.cloudy.services.spi.json.Json;
 import java.io.BufferedReader;
@@ -68,7 +69,12 @@ final class CourierTest {
 
   private static AlertsConfig config(String server, Optional<String> from) {
     return new AlertsConfig(
-        List.of(), URI.create("smtp://" + server), Optional.empty(), Optional.empty(), from);
+        List.of(),
+        URI.create("smtp://" + server),
+        Optional.empty(),
+        Optional.empty(),
+        from,
+        Language.EN);
   }
 
   private interface Dialogue {

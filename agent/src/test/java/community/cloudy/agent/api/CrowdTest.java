@@ -6,6 +6,7 @@ import community.cloudy.agent.api.call.Problem;
 import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.containers.LastLines;
+import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.Announcement.Offer;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Service;
@@ -204,7 +205,7 @@ final class CrowdTest {
 
   @Test
   void tellsWhoIsRefusedWhenToComeBack() {
-    assertThat(Problem.of(ProblemCode.BUSY, "Too many.").reply().headers())
+    assertThat(Problem.of(ProblemCode.BUSY, Message.uncoded("Too many.")).reply().headers())
         .containsEntry("Retry-After", "5");
   }
 }

@@ -143,7 +143,8 @@ final class JobsTest {
     String known =
         begin(
             progress -> {
-              throw new ApiException(ProblemCode.UNAVAILABLE, "The engine is not there.");
+              throw new ApiException(
+                  ProblemCode.UNAVAILABLE, Message.uncoded("The engine is not there."));
             });
     String unknown =
         begin(

@@ -7,6 +7,7 @@ import community.cloudy.agent.api.call.ApiException;
 import community.cloudy.agent.api.call.Problem;
 import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.auth.Role;
+import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.policy.Refusal;
@@ -81,7 +82,13 @@ final class StacksApiTest {
   void aRefusalNamesEachKey() {
     PolicyException refused =
         new PolicyException(
-            List.of(new Refusal("services.a.pid", "compose.yaml", 3, "is bad", "Correct it.")));
+            List.of(
+                new Refusal(
+                    "services.a.pid",
+                    "compose.yaml",
+                    3,
+                    Message.uncoded("is bad"),
+                    Message.uncoded("Correct it."))));
 
     Problem problem = ApiException.problemOf(refused);
 
@@ -89,12 +96,14 @@ final class StacksApiTest {
     assertThat(problem.errors())
         .containsExactly(
             Problem.Fault.key(
-                "services.a.pid", "services.a.pid (compose.yaml line 3) is bad. Correct it."));
+                "services.a.pid",
+                Message.uncoded("services.a.pid (compose.yaml line 3) is bad. Correct it.")));
   }
 
   @Test
   void whatIsDoneToAStackMeanwhileIsAConflict() {
-    StackException busy = new StackException(RefusedException.Code.STACK_BUSY, "Wait.");
+    StackException busy =
+        new StackException(RefusedException.Code.STACK_BUSY, Message.uncoded("Wait."));
 
     assertThat(ApiException.problemOf(busy).code()).isEqualTo(ProblemCode.STACK_BUSY);
   }

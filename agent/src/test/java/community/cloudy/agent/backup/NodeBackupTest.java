@@ -186,7 +186,6 @@ final class NodeBackupTest {
     Files.write(file, changed);
     assertThatThrownBy(this::restore).isInstanceOf(IOException.class);
 
-    before.put("cloudy/agent.lock", tree(folder.resolve("lib")).get("cloudy/agent.lock"));
     assertThat(tree(folder.resolve("lib"))).isEqualTo(before);
     assertThat(folder.resolve("etc/cloudy.restored")).doesNotExist();
   }
@@ -257,7 +256,8 @@ final class NodeBackupTest {
   void aBackupOfAnotherPlaceIsRefusedWithTheOptionToSay() throws IOException {
     save();
 
-    assertThatThrownBy(() -> new NodeRestore(file, config, folder.resolve("elsewhere")).restore())
+    assertThatThrownBy(
+            () -> SavedNode.restore(new NodeRestore(file, config, folder.resolve("elsewhere"))))
         .hasMessageContaining("--data " + state);
   }
 
@@ -269,7 +269,7 @@ final class NodeBackupTest {
     put(config.resolveSibling("found"), "by the second");
 
     NodeRestore second = new NodeRestore(file, config, state);
-    second.restore();
+    SavedNode.restore(second);
 
     assertThat(second.aside())
         .containsExactly(
@@ -371,7 +371,7 @@ final class NodeBackupTest {
 
   private Saved restore() throws IOException {
     NodeRestore restore = new NodeRestore(file, config, state);
-    Saved saved = restore.restore();
+    Saved saved = SavedNode.restore(restore);
     restore.notes().forEach(note -> notes.add(note.toString()));
     return saved;
   }

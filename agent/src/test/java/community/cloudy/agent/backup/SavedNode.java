@@ -71,10 +71,21 @@ record SavedNode(Path folder) {
     SafeFile.deleteTree(folder.resolve("box"));
   }
 
+  /** Takes the steps of the command. */
+  static Saved restore(NodeRestore restore) throws IOException {
+    try {
+      Saved saved = restore.read();
+      restore.place(saved);
+      return saved;
+    } finally {
+      restore.discard();
+    }
+  }
+
   /** Restores the backup, and returns what was said. */
   List<String> restore() throws IOException {
     NodeRestore restore = new NodeRestore(file(), config(), state());
-    restore.restore();
+    restore(restore);
     return restore.notes().stream().map(Message::toString).toList();
   }
 }

@@ -41,7 +41,11 @@ final class ApiClientTest {
   @BeforeEach
   void listen() throws IOException {
     server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-    client = new ApiClient(ApiAddress.parse("http://127.0.0.1:" + server.getLocalPort()));
+    client =
+        new ApiClient(
+            ApiAddress.parse("http://127.0.0.1:" + server.getLocalPort()),
+            Optional.empty(),
+            Optional.empty());
   }
 
   @AfterEach
@@ -161,7 +165,10 @@ final class ApiClientTest {
     dropping.start();
     ByteArrayOutputStream saved = new ByteArrayOutputStream();
     try {
-      new ApiClient(ApiAddress.parse("http://127.0.0.1:" + dropping.getAddress().getPort()))
+      new ApiClient(
+              ApiAddress.parse("http://127.0.0.1:" + dropping.getAddress().getPort()),
+              Optional.empty(),
+              Optional.empty())
           .download("/x", saved, bytes -> {});
     } finally {
       dropping.stop(0);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ConfigFiles;
+import community.cloudy.agent.invite.SharedSettings;
 import community.cloudy.agent.setup.Answers;
 import community.cloudy.agent.setup.FirstConfig;
 import java.io.IOException;
@@ -278,7 +279,7 @@ final class SetupCommandTest {
                     List.of(),
                     "",
                     Optional.empty())
-                .yaml()
+                .yaml(SharedSettings.NONE)
             + "\napi:\n  listen: 127.0.0.1:7001\n");
   }
 

@@ -7,8 +7,10 @@ import community.cloudy.auth.Role;
 import community.cloudy.auth.Roles;
 import community.cloudy.auth.Secret;
 import community.cloudy.auth.Sessions;
+import community.cloudy.containers.apps.Language;
 import community.cloudy.containers.backup.Form;
 import community.cloudy.containers.engine.Limits;
+import community.cloudy.containers.engine.SubnetPool;
 import community.cloudy.gossip.serf.Profile;
 import community.cloudy.settings.HostPort;
 import java.io.IOException;
@@ -96,7 +98,8 @@ final class ConfigFilesTest {
                 Duration.ofHours(2),
                 true,
                 true,
-                List.of("/var/run/services_olsr", DiscoveryConfig.AREDN)));
+                List.of("/var/run/services_olsr", DiscoveryConfig.AREDN),
+                Set.of()));
     assertThat(config.api())
         .isEqualTo(
             new ApiConfig(
@@ -117,7 +120,9 @@ final class ConfigFilesTest {
                 Optional.empty(),
                 new Limits(512 << 20, 1000, 256),
                 Optional.of(Duration.ofDays(30)),
-                new AppsConfig(List.of(), Set.of(), Optional.empty(), 512L << 20, true)));
+                new AppsConfig(
+                    List.of(), Set.of(), Optional.empty(), 512L << 20, true, Optional.empty()),
+                Optional.of(SubnetPool.DEFAULT)));
     assertThat(config.log()).isEqualTo(new LogConfig(LogConfig.LogLevel.INFO));
   }
 
@@ -226,7 +231,8 @@ final class ConfigFilesTest {
                     Duration.ofMinutes(30),
                     false,
                     true,
-                    List.of()),
+                    List.of(),
+                    Set.of()),
                 new ApiConfig(
                     Optional.of(new HostPort("::1", 7001)),
                     Optional.of(folder.resolve("sock")),
@@ -250,7 +256,8 @@ final class ConfigFilesTest {
                         Optional.of(folder.resolve("saved")),
                         1L << 30,
                         false,
-                        Optional.of(Form.ARCHIVE))),
+                        Optional.of(Form.ARCHIVE)),
+                    Optional.of(SubnetPool.DEFAULT)),
                 config.modules(),
                 new AlertsConfig(
                     List.of(
@@ -260,9 +267,12 @@ final class ConfigFilesTest {
                     URI.create("smtps://ana@mail.example"),
                     Optional.of(Secret.of("letmein")),
                     Optional.of(folder.resolve("rpc")),
-                    Optional.of("attic@example.org")),
+                    Optional.of("attic@example.org"),
+                    Language.EN),
                 new PublicPageConfig(Optional.of(new HostPort("0.0.0.0", 8080)), "The village"),
-                new LogConfig(LogConfig.LogLevel.DEBUG)));
+                new LogConfig(LogConfig.LogLevel.DEBUG),
+                Optional.empty(),
+                List.of()));
   }
 
   @Test

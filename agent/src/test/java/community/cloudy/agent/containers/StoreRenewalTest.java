@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import org.junit.jupiter.api.AfterEach;
@@ -59,7 +60,7 @@ final class StoreRenewalTest {
     KeptStores stores =
         new KeptStores(
             temp.resolve("state"),
-            Reach.ordinary(),
+            new Reach(Set.of()),
             () -> new StoreNode("Europe/Madrid", "10.1.2.3"),
             InstantSource.system());
     write("away", "wiki");

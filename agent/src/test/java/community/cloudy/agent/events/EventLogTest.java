@@ -170,13 +170,4 @@ final class EventLogTest {
   void refusesOtherIds(String text) {
     assertThatThrownBy(() -> EventId.parse(text)).isInstanceOf(IllegalArgumentException.class);
   }
-
-  @Test
-  void readsTheTypesItWrites() {
-    for (EventType type : EventType.values()) {
-      assertThat(EventType.parse(type.text())).isEqualTo(type);
-    }
-    assertThatThrownBy(() -> EventType.parse("member-gone"))
-        .hasMessageStartingWith("must be one of member-join, ");
-  }
 }

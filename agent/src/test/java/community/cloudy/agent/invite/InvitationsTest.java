@@ -41,7 +41,13 @@ final class InvitationsTest {
 
   private InviteCode make() throws IOException {
     InetAddress here = InetAddress.getLoopbackAddress();
-    return invitations.make(here, "127.0.0.1", Duration.ofHours(1), WELCOME).code();
+    return invitations
+        .make(
+            here,
+            port -> List.of(new HostPort("127.0.0.1", port)),
+            Duration.ofHours(1),
+            () -> WELCOME)
+        .code();
   }
 
   private static void refuses(InviteCode code) {

@@ -63,7 +63,10 @@ final class AnnouncerTest {
                     true, RunMode.PROCESS, true, new EchoModule.Words("a", List.of()))),
             ModuleState.Phase.RUNNING,
             new Status(ended, List.of(), List.of(web), new TreeMap<>(), new TreeMap<>()),
-            Instant.EPOCH);
+            Instant.EPOCH,
+            List.of(),
+            false,
+            List.of());
     announcer.update(List.of(state), true);
     services.push("web", new Health(Health.State.OK, "answers"));
     assertThat(announcer.needsChecks(state)).isFalse();

@@ -77,7 +77,7 @@ final class AccountsRig implements AutoCloseable {
         people.sessions().open(person, who.units(), "test").id(),
         people.tokens().create(person, "script", person.role(), Optional.empty()),
         people.tokens().create(person, "cli-0123abcd", person.role(), Optional.empty()),
-        people.devices().create(who, "phone"),
+        people.devices().create(who, "phone", ""),
         people.invites().create(Role.GUEST, Optional.empty(), person.login()).invite().id());
   }
 

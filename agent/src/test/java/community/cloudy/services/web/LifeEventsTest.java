@@ -12,6 +12,7 @@ import community.cloudy.auth.AccountService;
 import community.cloudy.auth.LoginResult;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
+import community.cloudy.containers.access.ReadRules;
 import community.cloudy.containers.access.StackAccess;
 import community.cloudy.services.spi.People;
 import community.cloudy.services.spi.carry.Doorway;
@@ -164,7 +165,8 @@ final class LifeEventsTest {
     var accepted =
         (LoginResult.Accepted)
             node.accounts.login().attempt(name, Secret.of(PASSWORD), Optional.empty());
-    return new Human(number, name, node.accounts.devices().create(accepted, "phone").revealText());
+    return new Human(
+        number, name, node.accounts.devices().create(accepted, "phone", "").revealText());
   }
 
   private <T> T pick(Collection<T> all) {
@@ -210,7 +212,7 @@ final class LifeEventsTest {
       removed.add(holder.get());
       return;
     }
-    Secret code = attic.accounts.invites().create(role, Optional.empty()).code();
+    Secret code = attic.accounts.invites().create(role, Optional.empty(), "").code();
     if (humans.stream().anyMatch(it -> it.name().equals(name))) {
       assertThatThrownBy(() -> accounts.welcome(code, name, Secret.of(PASSWORD)))
           .hasMessageContaining("somebody else's");
@@ -372,7 +374,15 @@ final class LifeEventsTest {
     String there = stack + "-attic";
     cellar.lodgers.put(
         there,
-        new Doorway.Lodger("attic", there, List.of(attic.sent(stack)), "", Doorway.Entry.OPEN, 0));
+        new Doorway.Lodger(
+            "attic",
+            there,
+            List.of(attic.sent(stack)),
+            "",
+            Doorway.Entry.OPEN,
+            0,
+            Doorway.Logins.NONE,
+            ReadRules.NONE));
     restore(cellar, attic.backup(stack), there);
     checkStandbyAccounts(stack, there);
     if (random.nextBoolean()) {

@@ -25,10 +25,6 @@ public final class ApiException extends RuntimeException implements Message.Sour
     this.problem = problem;
   }
 
-  public ApiException(ProblemCode code, String detail) {
-    this(code, Message.uncoded(detail));
-  }
-
   public ApiException(ProblemCode code, Message detail) {
     this(Problem.of(code, detail));
   }

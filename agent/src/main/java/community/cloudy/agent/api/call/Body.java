@@ -65,11 +65,6 @@ public final class Body {
   }
 
   /** Returns what says that a field is wrong. */
-  public static ApiException refusal(String name, String detail) {
-    return refusal(name, Message.uncoded(detail));
-  }
-
-  /** Returns the same with a detail that can be translated. */
   public static ApiException refusal(String name, Message detail) {
     return ApiException.badRequest(
         List.of(Problem.Fault.pointer(name.isEmpty() ? "#" : "#/" + name, detail)));

@@ -22,10 +22,6 @@ public record Problem(ProblemCode code, Message message, List<Fault> errors) {
     errors = List.copyOf(errors);
   }
 
-  public Problem(ProblemCode code, String detail, List<Fault> errors) {
-    this(code, Message.uncoded(detail), errors);
-  }
-
   /** Returns the message in English. */
   public String detail() {
     return message.toString();
@@ -33,10 +29,6 @@ public record Problem(ProblemCode code, Message message, List<Fault> errors) {
 
   public static Problem of(ProblemCode code, Message message) {
     return new Problem(code, message, List.of());
-  }
-
-  public static Problem of(ProblemCode code, String detail) {
-    return new Problem(code, detail, List.of());
   }
 
   public Reply reply() {
@@ -76,22 +68,10 @@ public record Problem(ProblemCode code, Message message, List<Fault> errors) {
       @Doc("The app field at fault.") Optional<String> field,
       @Doc("The key at fault in a Compose file or a container.") Optional<String> key,
       @Doc(name = "detail") @Sentence Message message) {
-    /** Returns the message in English. */
-    public String detail() {
-      return message.toString();
-    }
-
-    public static Fault parameter(String name, String detail) {
-      return parameter(name, Message.uncoded(detail));
-    }
 
     public static Fault parameter(String name, Message detail) {
       return new Fault(
           Optional.of(name), Optional.empty(), Optional.empty(), Optional.empty(), detail);
-    }
-
-    public static Fault pointer(String name, String detail) {
-      return pointer(name, Message.uncoded(detail));
     }
 
     public static Fault pointer(String name, Message detail) {
@@ -99,17 +79,9 @@ public record Problem(ProblemCode code, Message message, List<Fault> errors) {
           Optional.empty(), Optional.of(name), Optional.empty(), Optional.empty(), detail);
     }
 
-    public static Fault field(String name, String detail) {
-      return field(name, Message.uncoded(detail));
-    }
-
     public static Fault field(String name, Message detail) {
       return new Fault(
           Optional.empty(), Optional.empty(), Optional.of(name), Optional.empty(), detail);
-    }
-
-    public static Fault key(String name, String detail) {
-      return key(name, Message.uncoded(detail));
     }
 
     public static Fault key(String name, Message detail) {

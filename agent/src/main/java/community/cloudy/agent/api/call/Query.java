@@ -136,11 +136,6 @@ public final class Query {
   }
 
   /** Returns what says that a parameter is wrong. */
-  public static ApiException refusal(String name, String detail) {
-    return refusal(name, Message.uncoded(detail));
-  }
-
-  /** Returns the same with a detail that can be translated. */
   public static ApiException refusal(String name, Message detail) {
     return ApiException.badRequest(List.of(Problem.Fault.parameter(name, detail)));
   }

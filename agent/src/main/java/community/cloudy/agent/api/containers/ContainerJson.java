@@ -32,9 +32,6 @@ public record ContainerJson(
       List<String> networks,
       @Doc("Anybody may have written them. Most values are hidden from viewers.")
           Map<String, String> labels) {
-    public static About of(Container container) {
-      return of(container, new Redaction(false));
-    }
 
     static About of(Container container, Redaction redaction) {
       return new About(

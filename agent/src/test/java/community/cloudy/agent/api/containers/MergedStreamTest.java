@@ -3,6 +3,7 @@ package community.cloudy.agent.api.containers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import community.cloudy.base.Message;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.EngineStream;
 import java.time.Duration;
@@ -48,7 +49,7 @@ final class MergedStreamTest {
   private static Function<EngineStream.Listener<String>, EngineStream> fails(
       EngineException.Code code) {
     return part -> {
-      throw new EngineException(code, "test");
+      throw new EngineException(code, Message.uncoded("test"));
     };
   }
 
