@@ -49,10 +49,6 @@ public record CatalogueSettings(
                 "Els noms dels servidors als quals es delega aquesta zona, com ara ns1.example.org",
             es = "Los nombres de los servidores a los que se delega esa zona, como ns1.example.org")
         List<DomainName> publicNameservers) {
-  /** Makes them without a public zone. */
-  public CatalogueSettings(boolean enabled, DomainName zone, boolean external, Duration ttl) {
-    this(enabled, zone, external, ttl, Optional.empty(), List.of());
-  }
 
   /** Checks the time and the public zone. */
   public CatalogueSettings {
