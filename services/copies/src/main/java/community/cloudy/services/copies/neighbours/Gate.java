@@ -43,7 +43,6 @@ final class Gate implements AutoCloseable {
   private final Consumer<NoMoreException> refused;
   private final Listener listener;
   private final AtomicLong sent = new AtomicLong();
-  private final AtomicLong received = new AtomicLong();
   private final AtomicInteger run = new AtomicInteger();
   private final AtomicLong allowed = new AtomicLong(Long.MAX_VALUE);
   private final UploadWindow window = new UploadWindow(System::nanoTime);
@@ -120,11 +119,6 @@ final class Gate implements AutoCloseable {
     return sent.get();
   }
 
-  /** Returns how many bytes came from the neighbour. */
-  long received() {
-    return received.get();
-  }
-
   private void serve(Exchange exchange) throws IOException {
     String[] asked = exchange.target().split("/", 4);
     if (asked.length < 4 || !path.equals("/" + asked[1])) {
@@ -162,7 +156,8 @@ final class Gate implements AutoCloseable {
     Optional<Sent> content =
         exchange.length() == 0
             ? Optional.empty()
-            : Optional.of(new Sent(counted(exchange.content(), sent), exchange.length()));
+            : Optional.of(
+                new Sent(counted(exchange.content(), sent::addAndGet), exchange.length()));
     Optional<Answer> answered = Optional.empty();
     if (isContent) {
       window.enter();
@@ -189,7 +184,7 @@ final class Gate implements AutoCloseable {
         return;
       }
       OutputStream out = exchange.answer(status, kept(answer), answer.length());
-      remote.came(target, counted(answer.content(), received).transferTo(out));
+      remote.came(target, counted(answer.content(), read -> {}).transferTo(out));
       out.flush();
     }
   }
@@ -238,7 +233,7 @@ final class Gate implements AutoCloseable {
     return kept;
   }
 
-  private InputStream counted(InputStream in, AtomicLong count) {
+  private InputStream counted(InputStream in, LongConsumer count) {
     return new FilterInputStream(in) {
       private long all;
 
@@ -246,7 +241,7 @@ final class Gate implements AutoCloseable {
       public int read(byte[] buffer, int from, int length) throws IOException {
         int read = super.read(buffer, from, length);
         if (read > 0) {
-          count.addAndGet(read);
+          count.accept(read);
           moved.accept(read);
           window.moved(read);
           all += read;

@@ -121,11 +121,6 @@ public final class OwnCopies implements AutoCloseable {
     return tests.trial(stack);
   }
 
-  /** Returns what puts the newest copy of a stack among this node's backups. */
-  public Work fetch(String called, String stack) {
-    return fetch(called, stack, "");
-  }
-
   /**
    * Returns what puts a copy of a stack among this node's backups.
    *

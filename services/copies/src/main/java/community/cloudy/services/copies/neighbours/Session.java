@@ -182,11 +182,6 @@ public final class Session implements Copies {
     return gate.sent();
   }
 
-  /** Returns how many bytes came from the neighbour. */
-  long received() {
-    return gate.received();
-  }
-
   /** Something done with restic. */
   interface Deed<T> {
     /** Does it. */

@@ -133,7 +133,7 @@ abstract class AtticAndCellar {
   /** Has a place checked, and what it has of a stack brought back. */
   void isWhole(String place, String stack, byte[] content) throws InterruptedException {
     assertThat(done(copies.check(place))).contains("are intact");
-    assertThat(done(copies.fetch(place, stack))).startsWith("It is here.");
+    assertThat(done(copies.fetch(place, stack, ""))).startsWith("It is here.");
     assertThat(archives.fetched()).isEqualTo(content);
   }
 

@@ -108,7 +108,7 @@ final class NeighboursIT extends AtticAndCellar {
     assertThat(done(copies.now())).isEqualTo(COPIED);
 
     assertThat(held("album").sent()).isLessThan(3 * 1_300_000);
-    assertThat(done(copies.fetch("cellar", "album"))).startsWith("It is here.");
+    assertThat(done(copies.fetch("cellar", "album", ""))).startsWith("It is here.");
     assertThat(archives.fetched()).isEqualTo(changed);
   }
 
@@ -242,7 +242,7 @@ final class NeighboursIT extends AtticAndCellar {
 
     // Files that were half there when it was cut come again.
     assertThat(held("album").sent()).isLessThan(36 * MIB);
-    assertThat(done(copies.fetch("cellar", "album"))).startsWith("It is here.");
+    assertThat(done(copies.fetch("cellar", "album", ""))).startsWith("It is here.");
   }
 
   @Test

@@ -53,7 +53,7 @@ final class PiecesIT extends AtticAndCellar {
     assertThat(held("album").bytes()).isEqualTo(5 * MIB);
     assertThat(done(copies.fetch("cellar", "album", "2025-06-01"))).startsWith("It is here.");
     assertThat(archives.fetched()).isEqualTo(first);
-    assertThat(done(copies.fetch("cellar", "album"))).contains("album_20250602T030000Z");
+    assertThat(done(copies.fetch("cellar", "album", ""))).contains("album_20250602T030000Z");
     assertThat(archives.fetched()).isEqualTo(second);
     assertThat(done(copies.trial("album"))).contains("started from its copy of " + SECOND, "4 s");
     assertThat(done(copies.check("cellar"))).contains("are intact");
@@ -98,7 +98,7 @@ final class PiecesIT extends AtticAndCellar {
     assertThat(done(copies.now())).isEqualTo(COPIED);
 
     assertThat(held("album").sent()).isLessThan(30 * MIB);
-    assertThat(done(copies.fetch("cellar", "album"))).startsWith("It is here.");
+    assertThat(done(copies.fetch("cellar", "album", ""))).startsWith("It is here.");
     assertThat(archives.fetched()).isEqualTo(photos);
   }
 
@@ -166,7 +166,7 @@ final class PiecesIT extends AtticAndCellar {
         .contains("album was not copied: the quota is full", "cloudy offsite ask cellar");
 
     assertThat(albums()).isEqualTo(1);
-    assertThat(done(copies.fetch("cellar", "album"))).startsWith("It is here.");
+    assertThat(done(copies.fetch("cellar", "album", ""))).startsWith("It is here.");
     assertThat(archives.fetched()).isEqualTo(first);
   }
 

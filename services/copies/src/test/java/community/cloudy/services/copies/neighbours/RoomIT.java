@@ -73,7 +73,7 @@ final class RoomIT extends AtticAndCellar {
     aMonthLater();
     assertThat(done(copies.now())).isEqualTo(COPIED);
     assertThat(held("album").made()).isEqualTo(FIRST.plus(Duration.ofDays(2)));
-    assertThat(done(copies.fetch("cellar", "album"))).startsWith("It is here.");
+    assertThat(done(copies.fetch("cellar", "album", ""))).startsWith("It is here.");
   }
 
   @Test
@@ -107,6 +107,6 @@ final class RoomIT extends AtticAndCellar {
     save(1, 1);
 
     assertThat(done(copies.now())).contains("the disk there cannot be written");
-    assertThat(done(copies.fetch("cellar", "album"))).startsWith("It is here.");
+    assertThat(done(copies.fetch("cellar", "album", ""))).startsWith("It is here.");
   }
 }

@@ -154,7 +154,7 @@ final class TroubleIT extends AtticAndCellar {
         .hasMessageContaining("the disk of cellar had corrupted 1 files; they were replaced");
 
     assertThat(done(copies.check("cellar"))).contains("are intact");
-    assertThat(done(copies.fetch("cellar", "album"))).startsWith("It is here.");
+    assertThat(done(copies.fetch("cellar", "album", ""))).startsWith("It is here.");
   }
 
   @Test
