@@ -99,34 +99,6 @@ public record GraphsSettings(
     var unused = new Sources(devices, cnml, csv, community, credentials);
   }
 
-  /** Makes them with the usual alerts. */
-  public GraphsSettings(
-      Duration interval,
-      List<DeviceSettings> devices,
-      CnmlSettings cnml,
-      CsvSettings csv,
-      CommunitySettings community,
-      List<CredentialSettings> credentials,
-      SnmpSettings snmp,
-      PingSettings ping,
-      StoreSettings store,
-      LimitsSettings limits,
-      SnpSettings snpservices) {
-    this(
-        interval,
-        devices,
-        cnml,
-        csv,
-        community,
-        credentials,
-        snmp,
-        ping,
-        store,
-        limits,
-        snpservices,
-        AlertSettings.USUAL);
-  }
-
   /** Tells of a device's id whether alerts tell of it. */
   Predicate<String> alerted() {
     Set<String> written = devices.stream().map(DeviceSettings::id).collect(Collectors.toSet());

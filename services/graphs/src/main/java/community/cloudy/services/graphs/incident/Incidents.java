@@ -20,8 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.stream.Stream;
 
@@ -84,14 +82,9 @@ public final class Incidents {
     }
   }
 
-  /** Returns what is worth an alert now, by subject, each with its sentences. */
-  public SortedMap<String, String> alerts() {
-    SortedMap<String, String> alerts = new TreeMap<>();
-    failures().forEach(it -> alerts.put(it.subject(), it.evidence().toString()));
-    return alerts;
-  }
-
-  /** Returns the same as issues, each with the time at which it began, and what is no alert. */
+  /**
+   * Returns the issues, each with the time at which it began, also those that are worth no alert.
+   */
   public List<Issue> issues() {
     return Stream.concat(failures().stream(), notPolled.stream()).toList();
   }

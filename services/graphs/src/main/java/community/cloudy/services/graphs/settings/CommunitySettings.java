@@ -23,13 +23,6 @@ public record CommunitySettings(
             es = "Cuántos nodos se miden como máximo; los que ya se miden se mantienen",
             min = 1,
             max = 5000,
-            fallback = "" + CommunitySettings.MAX_NODES)
-        int maxNodes) {
-  /** If every node pinged all others, the traffic would grow with the square of the community. */
-  private static final int MAX_NODES = 100;
-
-  /** Makes them with the default limit. */
-  public CommunitySettings(boolean enabled, Optional<String> credential) {
-    this(enabled, credential, MAX_NODES);
-  }
-}
+            // If every node pinged all others, traffic would grow with the square of the community.
+            fallback = "100")
+        int maxNodes) {}

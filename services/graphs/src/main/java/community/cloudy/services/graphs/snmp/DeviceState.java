@@ -56,24 +56,6 @@ public record DeviceState(
     neighbours = List.copyOf(neighbours);
   }
 
-  /** Makes one that has heard of no neighbour. */
-  public DeviceState(
-      String device,
-      Condition condition,
-      Instant since,
-      String why,
-      Optional<Instant> answered,
-      String name,
-      List<Port> ports,
-      int found,
-      Map<Integer, PortState> measured,
-      int failures,
-      Instant next) {
-    this(
-        device, condition, since, why, answered, name, ports, found, measured, failures, next,
-        List.of());
-  }
-
   /** Returns what was measured last of a port. */
   public PortState port(int number) {
     return Optional.ofNullable(measured.get(number)).orElse(PortState.NEW);

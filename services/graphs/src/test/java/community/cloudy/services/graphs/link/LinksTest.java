@@ -79,7 +79,8 @@ final class LinksTest {
             1,
             Map.of(1, port),
             failures,
-            NOW));
+            NOW,
+            List.of()));
   }
 
   private static PortState port(String id, double speed, double in, double signal) {

@@ -9,6 +9,7 @@ import community.cloudy.services.graphs.link.Spell;
 import community.cloudy.services.graphs.link.Trouble;
 import community.cloudy.services.graphs.model.Sample;
 import community.cloudy.services.graphs.store.FileName;
+import community.cloudy.services.spi.Issue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,8 +46,16 @@ final class TroubleTest {
     lapse.close();
   }
 
+  private Map<String, String> alerts() {
+    Map<String, String> alerts = new TreeMap<>();
+    lapse.incidents.issues().stream()
+        .filter(it -> it.severity() == Issue.Severity.FAILING)
+        .forEach(it -> alerts.put(it.subject(), it.evidence().toString()));
+    return alerts;
+  }
+
   private Set<String> told() {
-    return lapse.incidents.alerts().keySet();
+    return alerts().keySet();
   }
 
   private Link link(String device, String port) {
@@ -81,7 +91,7 @@ final class TroubleTest {
     all.forEach(box -> box.off = true);
     lapse.rounds(3);
 
-    assertThat(lapse.incidents.alerts())
+    assertThat(alerts())
         .containsExactly(
             entry(
                 "device mast",
@@ -283,7 +293,7 @@ final class TroubleTest {
     lapse.rounds(3);
     assertThat(told()).isEmpty();
     lapse.rounds(3);
-    assertThat(lapse.incidents.alerts())
+    assertThat(alerts())
         .containsExactly(
             entry(
                 "the capacity of to-mast of router",
