@@ -122,18 +122,6 @@ record Channel(
     }
   }
 
-  /** Makes one that PeerStreamer carries. */
-  Channel(
-      String id,
-      Kind kind,
-      String title,
-      Optional<Source> source,
-      Optional<Peer> peer,
-      int kbit,
-      Ports ports) {
-    this(id, kind, title, source, peer, kbit, ports, Optional.empty());
-  }
-
   /** Returns where on other nodes it comes from; empty for a source. */
   Optional<String> from() {
     return kind == Kind.SOURCE

@@ -21,7 +21,8 @@ final class AdmissionTest {
         Optional.empty(),
         Optional.of(new Peer("10.1.2.3", 6200, "attic")),
         500,
-        ports);
+        ports,
+        Optional.empty());
   }
 
   @Test

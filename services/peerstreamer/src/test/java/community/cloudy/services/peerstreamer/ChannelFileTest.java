@@ -27,7 +27,8 @@ final class ChannelFileTest {
         Optional.of(new Source("rtsp://eye:s3cret@cam/live")),
         Optional.empty(),
         500,
-        new Ports(1, 2, 3, 4));
+        new Ports(1, 2, 3, 4),
+        Optional.empty());
   }
 
   private static Peer peer(String address) {
@@ -46,7 +47,8 @@ final class ChannelFileTest {
             Optional.empty(),
             Optional.of(peer("10.1.2.3")),
             400,
-            new Ports(5, 6, 7, 8));
+            new Ports(5, 6, 7, 8),
+            Optional.empty());
     file.write(List.of(source("cam", "Camera"), relay));
     assertThat(file.read()).containsExactly(source("cam", "Camera"), relay);
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file.path())))

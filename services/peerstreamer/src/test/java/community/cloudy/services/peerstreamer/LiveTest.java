@@ -45,7 +45,8 @@ final class LiveTest {
             Optional.empty(),
             Optional.of(new Peer("127.0.0.1", 9, "attic")),
             5000,
-            new Ports(26_300, 0, METER, 26_302));
+            new Ports(26_300, 0, METER, 26_302),
+            Optional.empty());
     context = new TestContext("peerstreamer", folder.resolve("node"));
     Tools tools = new Tools(settings, InetAddress.getLoopbackAddress(), folder);
     live = new Live(channel, context, folder.resolve("tv"), () -> tools);
