@@ -58,15 +58,4 @@ public record RelaySettings(
             es =
                 "Redes que pueden abrir las aplicaciones de los vecinos con túnel; las privadas si está vacío",
             max = 50)
-        List<Network> networks) {
-  /** Makes settings with the private networks. */
-  public RelaySettings(
-      Optional<String> address,
-      Size monthly,
-      int connections,
-      int port,
-      List<InetAddress> listen,
-      Path program) {
-    this(address, monthly, connections, port, listen, program, List.of());
-  }
-}
+        List<Network> networks) {}
