@@ -60,16 +60,6 @@ public record Destinations(
             es = "Excepciones: dominios que ninguna lista bloquea, con sus subdominios",
             max = 1000)
         List<Domain> blocklistExceptions) {
-  /** Makes one without blocklists. */
-  public Destinations(
-      List<Place> allow,
-      List<Place> deny,
-      boolean homes,
-      List<Ports> ports,
-      List<Ports> connectPorts,
-      List<Ports> ownPorts) {
-    this(allow, deny, homes, ports, connectPorts, ownPorts, List.of(), List.of());
-  }
 
   /** Fills in what is usual. */
   public Destinations {
