@@ -20,9 +20,4 @@ public record StandInSettings(
                 "Mida màxima de la còpia d’una aplicació d’un veí, com 20g; sense límit si és buit",
             es =
                 "Tamaño máximo de la copia de una aplicación de un vecino, como 20g; sin límite si está vacío")
-        Optional<Size> maxSize) {
-  /** Makes settings without a limit. */
-  public StandInSettings(int port) {
-    this(port, Optional.empty());
-  }
-}
+        Optional<Size> maxSize) {}
