@@ -81,7 +81,14 @@ final class LodgersIT {
         new Doorway.Site(
             "web", List.of("pad"), "Pad", at, "", Map.of(), guarded, List.of(), List.of());
     return new Lodger(
-        node, "pad-attic", List.of(site), certificate, entry, page.getAddress().getPort());
+        node,
+        "pad-attic",
+        List.of(site),
+        certificate,
+        entry,
+        page.getAddress().getPort(),
+        Doorway.Logins.NONE,
+        ReadRules.NONE);
   }
 
   private void lodge(Entry entry, boolean guarded) {
@@ -237,7 +244,14 @@ final class LodgersIT {
     door.lodge(
         List.of(
             new Lodger(
-                it.node(), it.stack(), List.of(site), it.certificate(), it.entry(), it.page())));
+                it.node(),
+                it.stack(),
+                List.of(site),
+                it.certificate(),
+                it.entry(),
+                it.page(),
+                Doorway.Logins.NONE,
+                ReadRules.NONE)));
     assertThat(door.check("pad-attic").orElseThrow().toString())
         .contains("could not log in: maria");
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import community.cloudy.containers.access.AccessRule;
 import community.cloudy.containers.access.AccessStore;
+import community.cloudy.containers.access.ReadRules;
 import community.cloudy.containers.activation.ContainerService;
 import community.cloudy.containers.apps.Audience;
 import community.cloudy.gossip.discovery.Announcement.Offer;
@@ -251,7 +252,16 @@ final class SiteAccessTest {
             sent.logins().stream().map(PersonName::text).toList(),
             sent.groups().stream().map(GroupName::text).toList());
     lodgers.clear();
-    lodgers.add(new Doorway.Lodger("cellar", "wiki", List.of(site), "", Doorway.Entry.OPEN, 0));
+    lodgers.add(
+        new Doorway.Lodger(
+            "cellar",
+            "wiki",
+            List.of(site),
+            "",
+            Doorway.Entry.OPEN,
+            0,
+            Doorway.Logins.NONE,
+            ReadRules.NONE));
   }
 
   @Test

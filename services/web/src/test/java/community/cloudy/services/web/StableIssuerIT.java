@@ -147,7 +147,8 @@ final class StableIssuerIT {
                     "compose.yaml",
                     it -> Optional.ofNullable(files.get(it)),
                     Map.of(),
-                    false)));
+                    false,
+                    Optional.empty())));
     return EnvFile.read(new String(files.get(".env"), UTF_8));
   }
 

@@ -28,11 +28,6 @@ public record Carried(String base, Site site, Entry entry, int page, ReadRules r
   private static final String LOGIN =
       "(?i)/((pre|wp-)?(log|sign)[-_]?(in|out)(\\.php)?|(auth|connect)/token|authenticatebyname)/?$";
 
-  /** Makes one of an app that declares no requests. */
-  public Carried(String base, Site site, Entry entry, int page) {
-    this(base, site, entry, page, ReadRules.NONE);
-  }
-
   /** Returns its names. */
   public Set<String> hosts() {
     return site.labels().stream()

@@ -96,11 +96,6 @@ public record Guard(
     standbyHosts = Collections.unmodifiableMap(new TreeMap<>(standbyHosts));
   }
 
-  /** Makes one for a node without apps of others. */
-  public Guard(String dial, Path notes, Set<Site> sites) {
-    this(dial, notes, sites, Map.of(), "");
-  }
-
   /** Returns it for a port on the home network. */
   Guard atHome(String id) {
     return new Guard(dial, notes, sites, standbyHosts, id);

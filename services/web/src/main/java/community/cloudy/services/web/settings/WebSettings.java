@@ -119,40 +119,6 @@ public record WebSettings(
             ca = "Aplicacions a l’adreça d’aquest node, sense DNS ni HTTPS",
             es = "Aplicaciones en la dirección de este nodo, sin DNS ni HTTPS")
         HomeSettings home) {
-  /** Makes them without a public certificate and home network access. */
-  public WebSettings(
-      DomainName zone,
-      Optional<DomainName> domain,
-      List<CertificateFiles> certificates,
-      Optional<Fingerprint> root,
-      boolean dashboard,
-      boolean trusted,
-      Map<String, Allowed> allow,
-      OutsideSettings outside,
-      List<InetAddress> listen,
-      int httpsPort,
-      int httpPort,
-      Path program,
-      String image,
-      Optional<String> user) {
-    this(
-        zone,
-        domain,
-        certificates,
-        root,
-        dashboard,
-        trusted,
-        allow,
-        outside,
-        listen,
-        httpsPort,
-        httpPort,
-        program,
-        image,
-        user,
-        PublicCertificateSettings.OFF,
-        HomeSettings.OFF);
-  }
 
   /** Checks how things go together. */
   public WebSettings {

@@ -299,7 +299,11 @@ final class CaddyConfIT {
             headers);
     Guard guard =
         new Guard(
-            "127.0.0.1:" + agent.getAddress().getPort(), folder.resolve("notes"), Set.of(shop));
+            "127.0.0.1:" + agent.getAddress().getPort(),
+            folder.resolve("notes"),
+            Set.of(shop),
+            Map.of(),
+            "");
     String pass = "a-pass_".repeat(13);
     leave(new Note("shop.attic.test", pass, List.of("maria", "Maria [a] *", "m@x", "a,b")));
     leave(new Note("other.attic.test", "another", List.of("joan", "", "", "")));

@@ -74,7 +74,14 @@ final class GateTest {
     public Optional<Visitor> visitor(String session) {
       return Optional.of(session)
           .filter(Set.of("maria", "joan")::contains)
-          .map(it -> new Visitor(it, it, Set.of("guest"), Instant.EPOCH));
+          .map(
+              it ->
+                  new Visitor(
+                      it,
+                      it,
+                      Set.of("guest"),
+                      Instant.EPOCH,
+                      new People.AccountId("", true, Set.of(), Set.of())));
     }
 
     @Override

@@ -3,6 +3,7 @@ package community.cloudy.services.web.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import community.cloudy.services.spi.People.AccountId;
 import community.cloudy.services.spi.People.Visitor;
 import community.cloudy.services.spi.settings.GroupName;
 import community.cloudy.services.spi.settings.PersonName;
@@ -26,7 +27,8 @@ final class AllowedTest {
   }
 
   private static Visitor person(String login, String... groups) {
-    return new Visitor(login, "", Set.of(groups), Instant.EPOCH);
+    return new Visitor(
+        login, "", Set.of(groups), Instant.EPOCH, new AccountId("", true, Set.of(), Set.of()));
   }
 
   @ParameterizedTest
@@ -70,7 +72,15 @@ final class AllowedTest {
   void anLdapGroupAdmitsItsMembersInAnySpellingAndNobodyElse() {
     Allowed choir = new Allowed(List.of(), List.of(new GroupName("cn=choir,o=valley")));
     assertThat(List.of("CN=Choir, o=valley", "cn=band,o=valley", "admin"))
-        .map(group -> choir.admits(new Visitor("ana", "Ana", Set.of(group), Instant.EPOCH)))
+        .map(
+            group ->
+                choir.admits(
+                    new Visitor(
+                        "ana",
+                        "Ana",
+                        Set.of(group),
+                        Instant.EPOCH,
+                        new AccountId("", true, Set.of(), Set.of()))))
         .containsExactly(true, false, false);
   }
 }
