@@ -145,11 +145,6 @@ public interface People {
       groups = Set.copyOf(groups);
     }
 
-    /** Makes a local one without an id, whom only the bare login names. */
-    public Visitor(String login, String name, Set<String> groups, Instant since) {
-      this(login, name, groups, since, new AccountId("", true, Set.of(), Set.of()));
-    }
-
     /** Tells whether a string of a rule, bare or {@link People#portable}, names this account. */
     public boolean isNamedBy(String stored) {
       return AccountReference.parse(stored)

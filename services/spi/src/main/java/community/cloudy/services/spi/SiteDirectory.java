@@ -9,12 +9,7 @@ public interface SiteDirectory {
    *
    * @param id under which it is announced, or would be; empty if unknown
    */
-  record SiteLink(String title, String url, String id) {
-    /** Makes one without an id. */
-    public SiteLink(String title, String url) {
-      this(title, url, "");
-    }
-  }
+  record SiteLink(String title, String url, String id) {}
 
   /** Returns the sites that {@code who} may open; quick, and never blocks. */
   List<SiteLink> sitesOf(People.Visitor who);

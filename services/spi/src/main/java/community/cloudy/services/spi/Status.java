@@ -5,7 +5,6 @@ import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -37,11 +36,5 @@ public record Status(
   /** Returns a status of which only the health is known. */
   public static Status of(Health health) {
     return new Status(health, List.of(), List.of(), new TreeMap<>(), new TreeMap<>());
-  }
-
-  /** Returns a copy with other facts and metrics. */
-  public Status with(Map<String, String> otherFacts, Map<String, Double> otherMetrics) {
-    return new Status(
-        health, endpoints, services, new TreeMap<>(otherFacts), new TreeMap<>(otherMetrics));
   }
 }

@@ -60,7 +60,14 @@ public final class TestPeople implements People {
     Login login = login(name, password, from);
     if (login instanceof Known known) {
       String session = UUID.randomUUID().toString();
-      visitors.put(session, new Visitor(name, name + " Ñ.", known.groups(), Instant.now()));
+      visitors.put(
+          session,
+          new Visitor(
+              name,
+              name + " Ñ.",
+              known.groups(),
+              Instant.now(),
+              new People.AccountId("", true, Set.of(), Set.of())));
       return new Entered(session);
     }
     return login;

@@ -101,12 +101,6 @@ public interface Doorway {
       logins = Objects.requireNonNullElse(logins, Logins.NONE);
       rules = Objects.requireNonNullElse(rules, ReadRules.NONE);
     }
-
-    /** Makes one that brings neither accounts nor rules. */
-    public Lodger(
-        String node, String stack, List<Site> sites, String certificate, Entry entry, int page) {
-      this(node, stack, sites, certificate, entry, page, Logins.NONE, ReadRules.NONE);
-    }
   }
 
   /**

@@ -76,11 +76,6 @@ public final class RecordJson {
     }
   }
 
-  /** Puts beside a text of {@code json} what it says, as beside a {@link Sentence}. */
-  public static void say(ObjectNode json, String name) {
-    said(json.path(name).asText()).ifPresent(said -> json.set(name + Field.SAID, said));
-  }
-
   private static Optional<JsonNode> said(Object value) {
     if (value instanceof Collection<?> texts) {
       // With their texts, for it may be known of some alone what they say.

@@ -5,8 +5,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.base.Message;
-import community.cloudy.settings.Values;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,15 +23,6 @@ public final class Settings {
    */
   public static <C extends Record> C bind(Class<C> type, JsonNode json) {
     return type.cast(Binder.bind(Shape.of(type), json));
-  }
-
-  /**
-   * Returns a time such as {@code 90s}, {@code 30m}, {@code 2h} or {@code 7d}.
-   *
-   * @throws IllegalArgumentException if {@code text} is none
-   */
-  public static Duration time(String text) {
-    return Values.time(text);
   }
 
   /** Returns the refusal of what stands at a place. */

@@ -17,10 +17,6 @@ public final class SettingsException extends RuntimeException implements Message
    * @param reason the same with its code
    */
   public record Problem(String pointer, String message, Message reason) {
-    /** Makes one from finished English. */
-    public Problem(String pointer, String message) {
-      this(pointer, Message.uncoded(message));
-    }
 
     /** Makes one that can be translated. */
     public Problem(String pointer, Message reason) {

@@ -49,12 +49,6 @@ public record Workloads(String module, Path folder, Times times, InstantSource c
     return supervised("container", body, ready);
   }
 
-  /** Returns a container that has no more than the policy allows. */
-  public Workload container(
-      Engine engine, Containers containers, ContainerRequest request, Readiness ready) {
-    return container(engine, containers, request, List.of(), ready);
-  }
-
   /** Returns something that runs by itself. */
   public Workload external(Readiness ready) {
     return supervised("external", new ExternalBody(), ready);
