@@ -87,16 +87,6 @@ public final class Activation implements EngineListener, AutoCloseable {
     worker = TaskQueue.serial("activation");
   }
 
-  /** Begins on a node that has no stacks of its own. */
-  public static Activation start(
-      Engine engine,
-      Board board,
-      Prober prober,
-      Supplier<List<Container>> shared,
-      Predicate<String> isSaved) {
-    return start(engine, board, prober, shared, isSaved, stack -> false);
-  }
-
   /**
    * Begins.
    *

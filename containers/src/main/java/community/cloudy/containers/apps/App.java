@@ -86,48 +86,6 @@ public record App(
     }
   }
 
-  /** Describes one that declares no contract. */
-  public App(
-      AppId id,
-      String version,
-      Words title,
-      Words tagline,
-      Words description,
-      Optional<String> icon,
-      String category,
-      String licence,
-      Optional<URI> homepage,
-      Set<String> architectures,
-      long memory,
-      long disk,
-      boolean multiInstance,
-      Duration healthyWithin,
-      List<Field> fields,
-      List<Announced> announces,
-      Backup backup,
-      Optional<OpenId> openid) {
-    this(
-        id,
-        version,
-        title,
-        tagline,
-        description,
-        icon,
-        category,
-        licence,
-        homepage,
-        architectures,
-        memory,
-        disk,
-        multiInstance,
-        healthyWithin,
-        fields,
-        announces,
-        backup,
-        openid,
-        AppContract.NONE);
-  }
-
   /** Returns it as it is at one of its upgrade steps. */
   App atStep(String step) {
     AppContract without =

@@ -11,25 +11,13 @@ public final class AppException extends RefusedException {
 
   private final transient List<AppProblem> problems;
 
-  /** Creates one that is about no line of a file. */
-  public AppException(Code code, String message) {
-    super(code, message, null);
-    this.problems = List.of();
-  }
-
-  /** Creates one that can be translated. */
+  /** Creates one; {@code message} is for people. */
   public AppException(Code code, Message message) {
     super(code, message, null);
     this.problems = List.of();
   }
 
-  /** Creates one with what led to it. */
-  public AppException(Code code, String message, Throwable cause) {
-    super(code, message, cause);
-    this.problems = List.of();
-  }
-
-  /** Creates one that can be translated, with its cause. */
+  /** Creates one with the failure that caused it. */
   public AppException(Code code, Message message, Throwable cause) {
     super(code, message, cause);
     this.problems = List.of();

@@ -35,22 +35,11 @@ public final class AppInstaller {
   private volatile BiConsumer<String, AppShelf.Offer> unwell = (stack, offer) -> {};
 
   /**
-   * Installs apps of {@code shelf}.
+   * Installs apps of {@code shelf}, and asks the running apps whether a change has worked.
    *
    * @param room refuses an action, by its name, where there is no room for that many bytes
    * @param random makes secrets, so it must not be guessable
-   * @param door the node's now
    */
-  public AppInstaller(
-      AppShelf shelf,
-      Stacks stacks,
-      ObjLongConsumer<String> room,
-      RandomGenerator random,
-      Supplier<FrontDoor> door) {
-    this(shelf, stacks, room, new AppChanges(stacks, door, random, Optional.empty()));
-  }
-
-  /** Makes one that also asks the running apps whether a change has worked. */
   public AppInstaller(
       AppShelf shelf,
       Stacks stacks,
@@ -123,16 +112,6 @@ public final class AppInstaller {
       boolean byDoor,
       List<Grant> allow,
       Audience audience) {
-    /** Makes one for everybody. */
-    public Order(
-        String catalogue,
-        AppId id,
-        Optional<String> name,
-        Map<String, String> values,
-        boolean byDoor,
-        List<Grant> allow) {
-      this(catalogue, id, name, values, byDoor, allow, Audience.EVERYBODY);
-    }
 
     /** Copies the collections. */
     public Order {
@@ -143,16 +122,8 @@ public final class AppInstaller {
   }
 
   /**
-   * Installs an app as a stack, and returns its name.
-   *
-   * @param by who does
-   */
-  public String install(Order order, String by, Progress progress) {
-    return install(order, by, List.of(), progress);
-  }
-
-  /**
-   * Does the same. If the stack was removed with its data kept, it comes back as it was.
+   * Installs an app as a stack, and returns its name. If the stack was removed with its data kept,
+   * it comes back as it was.
    *
    * @param accounts the installer's, who may open an app that has no admin yet
    */
@@ -315,28 +286,14 @@ public final class AppInstaller {
   /**
    * Makes a stack of an app one of the version that the app's catalogue has by now, with the values
    * and secrets that the stack has; returns that version. The version before comes back if it does
-   * not become well.
+   * not become well. Without a newer version it applies the values.
    *
    * @param values by field, of new ones, or in place of those that it has
    * @param force whether files that a person changed are replaced, too
    * @param allow what an admin allows the stack in the same step
    * @param by who does
-   * @param saving saves the data before anything changes, and puts them back if it fails
-   */
-  public String update(
-      String stack,
-      Map<String, String> values,
-      boolean force,
-      List<Grant> allow,
-      String by,
-      Saving saving,
-      Progress progress) {
-    return update(stack, values, force, allow, by, () -> saving, progress);
-  }
-
-  /**
-   * Does the same with a backup for each upgrade step. Without a newer version it applies the
-   * values.
+   * @param savings for each upgrade step, saves the data before anything changes, and puts them
+   *     back if it fails
    */
   public String update(
       String stack,

@@ -11,15 +11,6 @@ import community.cloudy.base.Message;
  * @param what what is wrong and what to do about it
  */
 public record AppProblem(String place, int line, int column, Message what) {
-  /** Creates one from finished English. */
-  public AppProblem(String place, int line, int column, String message) {
-    this(place, line, column, Message.uncoded(message));
-  }
-
-  /** Returns what is wrong in English. */
-  public String message() {
-    return what.toString();
-  }
 
   Message placed() {
     return Message.of("part-labelled", line == 0 ? place : place + ":" + line + ":" + column, what);

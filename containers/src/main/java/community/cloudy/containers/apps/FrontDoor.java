@@ -125,14 +125,6 @@ public interface FrontDoor {
       Map<String, String> pass,
       boolean foreign,
       Optional<HomePort> home) {
-    /** Makes one without home network access. */
-    public Route(
-        List<String> urls,
-        Optional<InetSocketAddress> proxy,
-        Map<String, String> pass,
-        boolean foreign) {
-      this(urls, proxy, pass, foreign, Optional.empty());
-    }
 
     /** Shows no secret. */
     @Override
@@ -145,12 +137,7 @@ public interface FrontDoor {
    * The origin of a site on the home network, where this node reaches it, and its origins at the
    * node's other hosts.
    */
-  record HomePort(String origin, InetSocketAddress proxy, List<String> aliases) {
-    /** Makes one with a single origin. */
-    public HomePort(String origin, InetSocketAddress proxy) {
-      this(origin, proxy, List.of());
-    }
-  }
+  record HomePort(String origin, InetSocketAddress proxy, List<String> aliases) {}
 
   /**
    * Returns how a service of a stack is served, or will be once it runs; {@code type} is its

@@ -2,10 +2,7 @@ package community.cloudy.containers.apps;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
-import community.cloudy.base.SafeFile;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -121,25 +118,6 @@ public record Installation(
           content.put(path, Field.withoutLineEnd(old).equals(value) ? old : utf8(value));
         });
     return content;
-  }
-
-  /**
-   * Writes all into {@code folder}, which is made where there is none; variables and secrets for
-   * the owner alone.
-   */
-  public void write(Path folder) throws IOException {
-    SafeFile.createFolder(folder);
-    for (Map.Entry<String, byte[]> file : files.files().entrySet()) {
-      SafeFile.write(folder.resolve(file.getKey()), file.getValue(), "rw-r--r--");
-    }
-    SafeFile.write(folder.resolve(ENV), utf8(env()), "rw-------");
-    if (!secrets.isEmpty()) {
-      SafeFile.createFolder(folder.resolve(SECRETS));
-    }
-    for (Map.Entry<String, String> secret : secrets.entrySet()) {
-      Path file = folder.resolve(SECRETS).resolve(secret.getKey());
-      SafeFile.write(file, utf8(secret.getValue()), "rw-------");
-    }
   }
 
   private static byte[] utf8(String text) {

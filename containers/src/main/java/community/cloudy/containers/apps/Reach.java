@@ -76,9 +76,4 @@ public record Reach(Set<String> allowed) {
     HostNetwork host = HostNetwork.read();
     return host.isOwn(address) || host.isContainer(address);
   }
-
-  /** Reaches nothing special. */
-  public static Reach ordinary() {
-    return new Reach(Set.of());
-  }
 }

@@ -31,16 +31,7 @@ public final class BackupDisk {
     return note;
   }
 
-  /**
-   * Refuses to go on without it.
-   *
-   * @param action what was to be done, for the message
-   */
-  public void check(String action) {
-    check(Message.uncoded(action));
-  }
-
-  /** Refuses also if the agent may not write into the folder. */
+  /** Refuses to go on without the disk, or if the agent may not write into the folder. */
   public void checkWritable(Message action) {
     check(action);
     Optional<PathTrouble> trouble = PathTrouble.writing(folder);

@@ -7,16 +7,8 @@ import community.cloudy.base.RefusedException;
 public final class BackupException extends RefusedException {
   private static final long serialVersionUID = 1;
 
-  BackupException(Code code, String message) {
-    super(code, message, null);
-  }
-
   public BackupException(Code code, Message message) {
     super(code, message, null);
-  }
-
-  BackupException(Code code, String message, Throwable cause) {
-    super(code, message, cause);
   }
 
   public BackupException(Code code, Message message, Throwable cause) {

@@ -300,23 +300,7 @@ public final class Backups {
    */
   public void restore(
       String id, Optional<String> as, boolean replace, String by, Progress progress) {
-    restore(id, as, replace, List.of(), by, progress);
-  }
-
-  /**
-   * Restores a backup in the same way.
-   *
-   * @param allow what an admin allows the stack beyond the policy: what it was allowed before went
-   *     when it was removed
-   */
-  public void restore(
-      String id,
-      Optional<String> as,
-      boolean replace,
-      List<Grant> allow,
-      String by,
-      Progress progress) {
-    Restored unused = restore(id, as, replace, false, allow, by, progress);
+    Restored unused = restore(id, as, replace, false, false, List.of(), by, progress);
   }
 
   /**
@@ -324,23 +308,10 @@ public final class Backups {
    *
    * @param overwriteShared whether host folders and external volumes that have files are replaced
    *     too; they are saved first. Missing and empty ones are always filled
-   * @throws BackupException DAMAGED, after all else is restored, if files of the backup are damaged
-   */
-  public Restored restore(
-      String id,
-      Optional<String> as,
-      boolean replace,
-      boolean overwriteShared,
-      List<Grant> allow,
-      String by,
-      Progress progress) {
-    return restore(id, as, replace, overwriteShared, false, allow, by, progress);
-  }
-
-  /**
-   * Restores a backup in the same way.
-   *
    * @param takeOver whether an admin makes a tenant's backup a stack of the node's own
+   * @param allow what an admin allows the stack beyond the policy: what it was allowed before went
+   *     when it was removed
+   * @throws BackupException DAMAGED, after all else is restored, if files of the backup are damaged
    */
   public Restored restore(
       String id,

@@ -49,11 +49,6 @@ public record DiskFloor(long bytes) {
    *
    * @param action what was to be done, for the message
    */
-  public void check(String action, Path path, long more) {
-    check(Message.uncoded(action), path, more);
-  }
-
-  /** Does the same with an action that can be translated. */
   public void check(Message action, Path path, long more) {
     shortage(path, more)
         .ifPresent(

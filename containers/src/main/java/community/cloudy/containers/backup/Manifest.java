@@ -275,31 +275,6 @@ public record Manifest(
         Optional.empty());
   }
 
-  /** Returns one without images. */
-  public Manifest(
-      String stack,
-      Instant made,
-      String reason,
-      List<Part> files,
-      List<Data> data,
-      List<String> images,
-      String composeFile,
-      List<LeftOut> leftOut,
-      boolean swarm) {
-    this(stack, made, reason, files, data, images, composeFile, leftOut, swarm, List.of());
-  }
-
-  /** Returns one of a stack whose Compose file has its usual name, and with nothing left out. */
-  public Manifest(
-      String stack,
-      Instant made,
-      String reason,
-      List<Part> files,
-      List<Data> data,
-      List<String> images) {
-    this(stack, made, reason, files, data, images, StackFiles.COMPOSE, List.of(), false);
-  }
-
   /** Checks how much there is and that no part is there twice. */
   public Manifest {
     files = List.copyOf(files);

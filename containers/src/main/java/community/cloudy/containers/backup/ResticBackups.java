@@ -5,12 +5,10 @@ import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.repository.Packs;
 import community.cloudy.containers.engine.Engine;
-import community.cloudy.containers.restic.ResticRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,11 +78,6 @@ public final class ResticBackups {
   /** Returns those of a repository that is used beside an agent, by root. */
   static ResticBackups of(Repository repository, DiskFloor floor) {
     return new ResticBackups(repository, Repository::make, floor);
-  }
-
-  /** Returns what has a restic take little memory: its variables. */
-  public static Map<String, String> thrifty() {
-    return ResticRunner.thrifty();
   }
 
   /** Returns others in a folder of their own, which have the same password. */

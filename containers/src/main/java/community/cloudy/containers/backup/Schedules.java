@@ -71,7 +71,6 @@ public final class Schedules {
   private final Map<String, Entry> entries = new TreeMap<>();
   private final Map<String, Look> looks = new ConcurrentHashMap<>();
   private final Map<String, Instant> layersChecked = new ConcurrentHashMap<>();
-  private volatile String saving = "";
   private volatile boolean stopped;
 
   /** How often the backup of a stack was begun and has not ended. */
@@ -252,11 +251,6 @@ public final class Schedules {
   /** Says that the agent ends: a backup that fails from now on is made up for at the next start. */
   public void stop() {
     stopped = true;
-  }
-
-  /** Tells whether the scheduled backup of a stack is being made. */
-  public boolean isSaving(String stack) {
-    return stack.equals(saving);
   }
 
   /** Sets when {@code stack} is saved, from now on. */
@@ -496,7 +490,6 @@ public final class Schedules {
     } finally {
       attempts.remove(stack);
     }
-    saving = stack;
     try {
       String problem = saver.save(entry.schedule(), yielding());
       retries.count(stack, isDue(entry));
@@ -509,8 +502,6 @@ public final class Schedules {
     } catch (NotNowException e) {
       LOG.info("backup postponed stack={} reason={}", entry.schedule().stack(), e.getMessage());
       mark(entry);
-    } finally {
-      saving = "";
     }
   }
 

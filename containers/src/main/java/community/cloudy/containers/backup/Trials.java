@@ -69,22 +69,11 @@ public final class Trials {
   }
 
   /**
-   * Tries a backup; blocks until it is gone again.
+   * Tries an archive, and says what that proved; blocks until it is gone again.
    *
    * @param file the backup, which need not be in the node's folder
-   * @return how long it took from the backup to a stack that is well
    * @throws RuntimeException the reason, if it did not become well
    */
-  public Duration run(Path file, Progress progress) {
-    return test(file, progress).took();
-  }
-
-  /** Tries one in the same way that lies in a repository. */
-  public Duration run(ResticBackups backups, String id, Progress progress) {
-    return test(backups, id, progress).took();
-  }
-
-  /** Tries an archive in the same way, and says what that proved. */
   public Passed test(Path file, Progress progress) {
     return test(() -> Archive.open(file), progress);
   }

@@ -89,15 +89,10 @@ public final class Carrier implements AutoCloseable {
   }
 
   /**
-   * Makes one that carries data in and out, too.
+   * Makes one that has tools, and carries data in and out.
    *
    * @param pipes a folder of the agent's own, on a disk that the engine sees as well
    */
-  public static Carrier at(Engine engine, List<Place> places, Path pipes) {
-    return at(engine, places, pipes, Tools.NONE);
-  }
-
-  /** Makes one that has tools, too. */
   public static Carrier at(Engine engine, List<Place> places, Path pipes, Tools tools) {
     return at(engine, new Sight(List.copyOf(places), targets(places), Optional.of(pipes), tools));
   }

@@ -67,14 +67,10 @@ public record Changes(String fingerprint, long last, List<String> files) {
               : Optional.of(Carrier.at(engine, places, targets, pipes, Tools.NONE));
     }
 
-    /** Returns how they are now, together with whatever {@code besides} stands for. */
-    public Changes read(String besides) throws IOException {
-      return read(besides, path -> false, Optional.empty());
-    }
-
     /**
-     * Leaves out ignored files. Those whose names begin with {@code database} make a second part of
-     * the fingerprint.
+     * Returns how they are now, together with whatever {@code besides} stands for. Leaves out
+     * ignored files. Those whose names begin with {@code database} make a second part of the
+     * fingerprint.
      */
     public Changes read(String besides, Predicate<String> ignored, Optional<String> database)
         throws IOException {

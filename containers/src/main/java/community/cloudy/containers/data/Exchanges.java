@@ -91,15 +91,10 @@ public final class Exchanges {
   /**
    * Begins; volumes that are not there are made.
    *
-   * @param notes the folder of the note, which the engine sees as well
+   * @param pipes a folder that the engine sees as well
    * @param tools what brings the new data
+   * @param ledger keeps the note, or forgets it when given none
    */
-  public static Exchanges begin(
-      Path notes, Engine engine, String stack, List<Place> places, Tools tools) {
-    return begin(notes, engine, stack, places, tools, inFile(noteFile(notes, stack)));
-  }
-
-  /** Begins in the same way; {@code ledger} keeps the note, or forgets it when given none. */
   public static Exchanges begin(
       Path pipes,
       Engine engine,
@@ -179,11 +174,6 @@ public final class Exchanges {
   /** Returns whose data they are. */
   public String stack() {
     return note.stack();
-  }
-
-  /** Tells whether there is no way back any more. */
-  public boolean isConfirmed() {
-    return note.confirmed();
   }
 
   /** Records that only differences are exchanged. */

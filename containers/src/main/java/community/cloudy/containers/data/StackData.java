@@ -47,11 +47,6 @@ public record StackData(List<Place> own, List<Place> others) {
             .toList());
   }
 
-  /** Tells whether a change of the stack could change any data. */
-  public boolean isEmpty() {
-    return own.isEmpty() && others.isEmpty();
-  }
-
   /** Returns the volumes of a Compose project, whether or not it is still there. */
   public static List<Place> volumes(Engine engine, String stack) {
     return volumes(engine.volumes().list(), stack);

@@ -1,7 +1,6 @@
 package community.cloudy.containers.data;
 
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -23,13 +22,6 @@ public record Tools(Map<String, Path> folders, Map<String, String> variables, Ex
   public Tools {
     folders = Map.copyOf(folders);
     variables = Map.copyOf(variables);
-  }
-
-  /** Returns these, and one folder more. */
-  public Tools with(String target, Path folder) {
-    Map<String, Path> more = new LinkedHashMap<>(folders);
-    more.put(target, folder);
-    return new Tools(more, variables, excluded);
   }
 
   public Tools excluding(Exclusions these) {

@@ -7,9 +7,6 @@ import com.github.dockerjava.api.exception.NotModifiedException;
 import com.github.dockerjava.api.model.Statistics;
 import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
-import java.io.FilterInputStream;
-import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,7 +21,6 @@ import java.util.function.Predicate;
  * thread, and blocks; all methods throw {@link EngineException}.
  */
 public final class ContainerApi {
-  private static final Duration LONGEST_GRACE = Duration.ofHours(1);
 
   private final Connection connection;
   private final SwarmApi swarm;
@@ -108,16 +104,6 @@ public final class ContainerApi {
         container,
         grace,
         client -> client.stopContainerCmd(container).withTimeout(seconds(grace)).exec());
-    awaitRecorded(container);
-  }
-
-  /** Asks one to end, and kills it after the time that it was made with, ten seconds if none. */
-  public void stop(String container) {
-    act(
-        Message.of("action-stop"),
-        container,
-        LONGEST_GRACE,
-        client -> client.stopContainerCmd(container).exec());
     awaitRecorded(container);
   }
 
@@ -327,54 +313,6 @@ public final class ContainerApi {
   public boolean passesHealthCheck(String container, Duration atMost) {
     List<String> command = inspect(container, ContainerReader::healthCommand);
     return !command.isEmpty() && exec(container, command, atMost, 0).exitCode() == 0;
-  }
-
-  /**
-   * Returns a file or folder of one as a tar; it need not run. Links are not followed.
-   *
-   * @return to be closed
-   */
-  public InputStream copyOut(String container, String path) {
-    Names.container(container);
-    Message action = Message.of("action-copy-from-container", container);
-    connection.ask(action, client -> client.pingCmd().exec());
-    Runnable permit = connection.permit(action);
-    try {
-      InputStream tar =
-          connection.open(action).streams().copyArchiveFromContainerCmd(container, path).exec();
-      return new FilterInputStream(tar) {
-        @Override
-        public void close() throws IOException {
-          permit.run();
-          super.close();
-        }
-      };
-    } catch (RuntimeException e) {
-      permit.run();
-      throw Failures.of(action, e);
-    }
-  }
-
-  /** Unpacks a tar into a folder of one, which need not run. The tar is not closed. */
-  public void copyIn(String container, String path, InputStream tar) {
-    Names.container(container);
-    Message action = Message.of("action-copy-into-container", container);
-    connection.ask(action, client -> client.pingCmd().exec());
-    Runnable permit = connection.permit(action);
-    try {
-      connection
-          .open(action)
-          .streams()
-          .copyArchiveToContainerCmd(container)
-          .withRemotePath(path)
-          .withTarInputStream(tar)
-          .withCopyUIDGID(true)
-          .exec();
-    } catch (RuntimeException e) {
-      throw Failures.of(action, e);
-    } finally {
-      permit.run();
-    }
   }
 
   /**

@@ -36,24 +36,12 @@ public final class EngineException extends RefusedException {
   }
 
   /** Creates one; {@code message} is for people. */
-  public EngineException(Code code, String message) {
-    super(code.reason, message, null);
-    this.code = code;
-  }
-
-  /** Creates one that can be translated. */
   public EngineException(Code code, Message message) {
     super(code.reason, message, null);
     this.code = code;
   }
 
   /** Creates one with the failure that caused it. */
-  public EngineException(Code code, String message, Throwable cause) {
-    super(code.reason, message, cause);
-    this.code = code;
-  }
-
-  /** Creates one that can be translated, with its cause. */
   public EngineException(Code code, Message message, Throwable cause) {
     super(code.reason, message, cause);
     this.code = code;

@@ -27,16 +27,4 @@ public record EngineInfo(
   public EngineInfo {
     warnings = warnings.stream().map(warning -> Words.clean(warning, 200)).toList();
   }
-
-  /** Describes an engine that manages no Swarm. */
-  public EngineInfo(
-      EngineVersion version,
-      String root,
-      String storage,
-      int cgroups,
-      boolean limitsMemory,
-      boolean liveRestore,
-      List<String> warnings) {
-    this(version, root, storage, cgroups, limitsMemory, liveRestore, false, warnings);
-  }
 }

@@ -363,23 +363,6 @@ public final class ImageApi {
         .orElseGet(clock::instant);
   }
 
-  /**
-   * Removes what no container uses and has been here for longer than {@code age}. Since when a
-   * pulled one is here the engine may not know; such a one goes only if {@code age} is not
-   * positive. Never a volume.
-   */
-  public Pruned prune(Duration age) {
-    return prune(age, image -> true);
-  }
-
-  /** Removes, of those that {@link #prune(Duration)} would, the images that {@code may} go. */
-  public Pruned prune(Duration age, Predicate<Image> may) {
-    Instant limit = clock.instant().minus(age);
-    boolean all = age.isNegative() || age.isZero();
-    return removeUnused(
-        image -> may.test(image) && (all || named(image).filter(limit::isAfter).isPresent()));
-  }
-
   /** Removes the images that no container uses and that {@code may} go; never a volume. */
   public Pruned removeUnused(Predicate<Image> may) {
     Set<String> used = new HashSet<>();

@@ -33,9 +33,4 @@ public record LogOptions(
   public static LogOptions tail(int tail) {
     return new LogOptions(false, Optional.empty(), tail, true, true);
   }
-
-  /** Returns the last {@code tail} lines of both streams and all that follow. */
-  public static LogOptions follow(int tail) {
-    return new LogOptions(true, Optional.empty(), tail, true, true);
-  }
 }

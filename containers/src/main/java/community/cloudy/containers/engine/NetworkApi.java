@@ -46,22 +46,6 @@ public final class NetworkApi {
         raw.textMap("Options"));
   }
 
-  /** Makes a bridge and returns its id. */
-  public String create(String name, Map<String, String> labels) {
-    Names.network(name);
-    return connection.change(
-        Message.of("action-create-network", name),
-        client ->
-            client
-                .createNetworkCmd()
-                .withName(name)
-                .withDriver("bridge")
-                .withCheckDuplicate(true)
-                .withLabels(labels)
-                .exec()
-                .getId());
-  }
-
   /** Has {@link #createInPool} take its subnets from {@code subnets}. */
   public void usePool(SubnetPool subnets) {
     pool = Optional.of(subnets);

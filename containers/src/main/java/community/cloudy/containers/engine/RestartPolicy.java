@@ -1,7 +1,5 @@
 package community.cloudy.containers.engine;
 
-import community.cloudy.base.Message;
-
 /** When the engine starts a container again by itself. */
 public enum RestartPolicy {
   /** Never. */
@@ -22,19 +20,5 @@ public enum RestartPolicy {
   /** Returns it as the engine and Compose write it. */
   public String text() {
     return text;
-  }
-
-  /**
-   * Reads {@link #text}.
-   *
-   * @throws EngineException INVALID if there is none
-   */
-  public static RestartPolicy of(String text) {
-    for (RestartPolicy policy : values()) {
-      if (policy.text.equals(text)) {
-        return policy;
-      }
-    }
-    throw Names.invalid(Message.of("part-restart-policy"), Message.of("restart-policy-form"));
   }
 }

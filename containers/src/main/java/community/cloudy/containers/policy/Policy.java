@@ -151,11 +151,6 @@ public final class Policy {
     return findings.refusals();
   }
 
-  /** Judges the same for an engine whose default runtime is runc. */
-  public List<Refusal> judge(ContainerDetail made, Collection<Volume> volumes, Scope scope) {
-    return judge(made, volumes, scope, () -> "runc");
-  }
-
   /** Tells whether a container has another runtime than runc and the engine's default. */
   public static boolean hasOwnRuntime(ContainerDetail made, Supplier<String> defaultRuntime) {
     Object runtime = made.hostConfig().getOrDefault("Runtime", "runc");

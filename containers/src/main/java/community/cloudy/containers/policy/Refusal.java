@@ -24,29 +24,8 @@ public record Refusal(
   }
 
   /** Creates one that no exception lifts. */
-  public Refusal(String key, String file, int line, String reason, String remedy) {
-    this(key, file, line, reason, remedy, List.of());
-  }
-
-  /** Creates one from finished English. */
-  public Refusal(
-      String key, String file, int line, String reason, String remedy, List<Grant> grants) {
-    this(key, file, line, Message.uncoded(reason), Message.uncoded(remedy), grants);
-  }
-
-  /** Creates one that can be translated, and that no exception lifts. */
   public Refusal(String key, String file, int line, Message why, Message fix) {
     this(key, file, line, why, fix, List.of());
-  }
-
-  /** Returns {@link #why} in English. */
-  public String reason() {
-    return why.toString();
-  }
-
-  /** Returns {@link #fix} in English. */
-  public String remedy() {
-    return fix.toString();
   }
 
   @Override

@@ -38,11 +38,6 @@ public record Scope(
     this(stack, folder, exceptions, containers, real, false);
   }
 
-  /** Returns this of a stack that a Swarm runs, if {@code shared}. */
-  public Scope inSwarm(boolean shared) {
-    return new Scope(stack, folder, exceptions, containers, real, shared);
-  }
-
   /** Returns this of a stack that was allowed {@code more}. */
   public Scope withExceptions(Exceptions more) {
     return new Scope(stack, folder, more, containers, real, swarm);

@@ -83,13 +83,9 @@ public final class BackupSteps {
   /**
    * Makes a stack of another's files to see whether they and its data are good: nobody reaches it,
    * and it reaches nobody. Whoever made it removes it.
+   *
+   * @param shown whether the node itself reaches it, at its containers
    */
-  public void tryOut(
-      String name, String file, StackFiles files, String by, Saving saving, Progress progress) {
-    tryOut(name, file, files, false, by, saving, progress);
-  }
-
-  /** Does the same; one that is {@code shown} is reached by the node itself, at its containers. */
   public void tryOut(
       String name,
       String file,

@@ -17,8 +17,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Compose, as a program: the one that {@link ComposeProgram} finds at each call. All get the same
@@ -27,7 +25,6 @@ import org.slf4j.LoggerFactory;
  * <p>It runs without the agent's environment, or a Compose file could print what is in it.
  */
 public final class Compose {
-  private static final Logger log = LoggerFactory.getLogger(Compose.class);
   private static final int MAX_MODEL = 1 << 20;
   private static final int MAX_ERRORS = 16 * 1024;
   private static final int MAX_REASON = 1000;
@@ -44,17 +41,11 @@ public final class Compose {
   }
 
   /**
-   * Finds Compose.
+   * Returns what finds Compose whenever it is needed, and nothing while there is none.
    *
    * @param engineSocket the engine it drives
    * @param home whose registry credentials and plugins it uses
-   * @return empty if there is none
    */
-  public static Optional<Compose> find(Path engineSocket, Path home) {
-    return finder(engineSocket, home).get();
-  }
-
-  /** Returns what finds Compose whenever it is needed, and nothing while there is none. */
   public static Supplier<Optional<Compose>> finder(Path engineSocket, Path home) {
     ComposeProgram program =
         new ComposeProgram(
@@ -93,13 +84,6 @@ public final class Compose {
           "-f", file.toString(),
           "--project-directory", folder.toString());
     }
-  }
-
-  /** Returns the model of {@code project}, with nothing left to look up; logs the warnings. */
-  String config(Project project) {
-    return config(
-        project,
-        warning -> log.warn("Compose warning stack={} said=\"{}\"", project.name(), warning));
   }
 
   /**

@@ -76,7 +76,7 @@ final class HoldCheck {
   }
 
   /** Returns the folder of a moved volume, if it is gone. */
-  Optional<Path> missingFolder(String name) {
+  private Optional<Path> missingFolder(String name) {
     return applied.moves().lost(name, store.lastRun(name));
   }
 

@@ -2,7 +2,6 @@ package community.cloudy.containers.stacks;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
-import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.Image;
 import community.cloudy.containers.engine.ImageApi;
@@ -74,14 +73,10 @@ public record ImagePin(
   /**
    * Gets the image unless it is here. No tag is taken from another image.
    *
+   * @param get finds or pulls an image by its name
    * @return the pin for this engine; empty if it has to be built
    * @throws StackException if nobody has it for this machine
    */
-  public Optional<ImagePin> obtain(ImageApi images, Progress progress) {
-    return obtainBy(images, wanted -> StackImages.get(images, wanted, progress));
-  }
-
-  /** Does the same with {@code get}, which finds or pulls an image by its name. */
   public Optional<ImagePin> obtainBy(ImageApi images, Function<String, Image> get) {
     if (!isForeign(images) && images.isHere(id)) {
       return Optional.of(this);

@@ -19,7 +19,7 @@ record ImagePulls(String stack, StackStore store, Engine engine) {
     return limit().map(it -> it.pull(name, progress, pull)).orElseGet(() -> pull.apply(progress));
   }
 
-  /** Does what {@link ImagePin#obtain} does. */
+  /** Does what {@link ImagePin#obtainBy} does. */
   Optional<ImagePin> obtain(ImagePin pin, Progress progress) {
     return pin.obtainBy(
         engine.images(), name -> engine.images().find(name).orElseGet(() -> pull(name, progress)));

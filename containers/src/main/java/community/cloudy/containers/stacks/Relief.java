@@ -125,20 +125,6 @@ public final class Relief {
     }
   }
 
-  /**
-   * Holds the programs of a stack that is being backed up where they are: its data are then as
-   * after a power cut, and nobody's connection ends.
-   */
-  public void freeze(String name) {
-    controllers.inTurn(
-        name, Turn.EXCLUSIVE, stack -> stack.quiesce(new Quiesce.Pause(), Progress.NONE));
-  }
-
-  /** Lets them go on. */
-  public void thaw(String name) {
-    controllers.inTurn(name, Turn.EXCLUSIVE, stack -> stack.release(false, Progress.NONE));
-  }
-
   /** The engine calls what was frozen unhealthy until its next check: that is waited for. */
   public void awaitChecked(String name) throws InterruptedException {
     long last = System.nanoTime() + CHECKED_AGAIN.toNanos();

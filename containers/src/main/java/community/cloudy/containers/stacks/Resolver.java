@@ -90,11 +90,6 @@ final class Resolver {
     }
   }
 
-  /** Resolves and judges like the other, and takes the model as Compose resolved it. */
-  Resolved resolve(Scope scope, Written written, StackFolder staging) {
-    return resolve(scope, written, staging, UnaryOperator.identity());
-  }
-
   /**
    * Resolves and judges.
    *

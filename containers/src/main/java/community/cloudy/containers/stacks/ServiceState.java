@@ -17,11 +17,6 @@ public record ServiceState(String name, List<Container> containers, boolean job)
     containers = List.copyOf(containers);
   }
 
-  /** Returns one of which nothing says that it should go on. */
-  public ServiceState(String name, List<Container> containers) {
-    this(name, containers, true);
-  }
-
   /** What is true of a service. */
   public enum State {
     /** It runs, and if it has a health check it is well. */

@@ -10,21 +10,11 @@ public final class StackException extends RefusedException {
   private boolean isUnwell;
 
   /** Creates one; {@code message} is for people. */
-  public StackException(Code code, String message) {
-    super(code, message, null);
-  }
-
-  /** Creates one that can be translated. */
   public StackException(Code code, Message message) {
     super(code, message, null);
   }
 
   /** Creates one with the failure that caused it. */
-  public StackException(Code code, String message, Throwable cause) {
-    super(code, message, cause);
-  }
-
-  /** Creates one that can be translated, with its cause. */
   public StackException(Code code, Message message, Throwable cause) {
     super(code, message, cause);
   }

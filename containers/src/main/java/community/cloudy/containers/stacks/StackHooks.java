@@ -70,17 +70,7 @@ public final class StackHooks {
       Function<String, Optional<byte[]>> reader,
       Map<String, String> ports,
       boolean trial,
-      Optional<StackAccess> access) {
-    /** Makes one whose ports are where its files say. */
-    public Target(
-        String name,
-        String file,
-        Function<String, Optional<byte[]>> reader,
-        Map<String, String> ports,
-        boolean trial) {
-      this(name, file, reader, ports, trial, Optional.empty());
-    }
-  }
+      Optional<StackAccess> access) {}
 
   public StackHooks(StackStore store) {
     this.store = store;

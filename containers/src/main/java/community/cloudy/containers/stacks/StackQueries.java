@@ -1,7 +1,6 @@
 package community.cloudy.containers.stacks;
 
 import community.cloudy.containers.engine.Container;
-import community.cloudy.containers.policy.Refusal;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -45,16 +44,11 @@ public final class StackQueries {
   }
 
   /**
-   * Says what the policy would refuse; nothing is changed.
+   * Says what would become of something wanted; nothing is changed.
    *
-   * @throws community.cloudy.containers.policy.PolicyException if they are no bounded YAML
+   * @throws community.cloudy.containers.policy.PolicyException if its files are no bounded YAML
    * @throws StackException if Compose does not understand them
    */
-  public List<Refusal> validate(String name, StackFiles files) {
-    return plan(name, Wanted.of(files)).refusals();
-  }
-
-  /** Says what would become of something wanted; nothing is changed. Throws as the other does. */
   public Plan plan(String name, Wanted wanted) {
     if (!stacks.keeps(name)) {
       StackNames.checkNew(name);
@@ -76,13 +70,6 @@ public final class StackQueries {
     return overview.inSwarm();
   }
 
-  /** Returns the disks that stacks which should be up wait for. */
-  public Set<Path> missingDisks() {
-    return store.names().stream()
-        .flatMap(name -> missingDisk(name).stream())
-        .collect(Collectors.toSet());
-  }
-
   /** Returns the mount point of the disk that a stack which should be up waits for. */
   public Optional<Path> awaitedDisk(String name) {
     return ifUp(name, journal -> controllers.holds().missingDisk(name, journal.state()));
@@ -96,10 +83,6 @@ public final class StackQueries {
   /** Returns when each disk last dropped off under a running stack, and came back. */
   public Map<Path, Instant> droppedDisks() {
     return applied.disks().drops();
-  }
-
-  private Optional<Path> missingDisk(String name) {
-    return awaitedDisk(name).or(() -> ifUp(name, any -> controllers.holds().missingFolder(name)));
   }
 
   private Optional<Path> ifUp(String name, Function<Journal, Optional<Path>> find) {

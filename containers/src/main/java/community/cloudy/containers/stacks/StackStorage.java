@@ -130,12 +130,7 @@ public final class StackStorage {
     return store.exists(name) && holds.awaitsData(name, store.journal(name).state());
   }
 
-  /** Returns the volumes that a stack had and that are gone, by name. */
-  public Set<String> missingVolumes(String name) {
-    return applied.volumes().missing(name);
-  }
-
-  /** Returns what people are told of them, if there are any and no restore is at work. */
+  /** Returns what people are told of a stack's lost volumes, unless a restore is at work. */
   public Optional<Message> volumeLoss(String name) {
     return store
         .unlessGone(name, () -> store.journal(name).state())

@@ -252,11 +252,6 @@ public final class Stacks {
         });
   }
 
-  /** Brings an earlier version back. */
-  public void rollback(String name, int version, String by, Progress progress) {
-    rollback(name, version, by, Saving.NONE, progress);
-  }
-
   /** Brings an earlier version back, with the same care for data as an update. */
   public void rollback(String name, int version, String by, Saving saving, Progress progress) {
     change(
@@ -542,19 +537,11 @@ public final class Stacks {
   }
 
   /**
-   * Takes over a stack that others made. Its folder stays where it is, and what runs is not touched
-   * until its files are applied.
-   *
-   * @throws community.cloudy.containers.policy.PolicyException if the policy refuses its files
-   */
-  public void adopt(String name, String by) {
-    List<Message> unused = adopt(name, false, by);
-  }
-
-  /**
-   * Adopts in the same way, and returns what applying its files will change.
+   * Takes over a stack that others made, and returns what applying its files will change. Its
+   * folder stays where it is, and what runs is not touched until its files are applied.
    *
    * @param anyway whether its files may give something else than what runs now
+   * @throws community.cloudy.containers.policy.PolicyException if the policy refuses its files
    */
   public List<Message> adopt(String name, boolean anyway, String by) {
     StackNames.check(name);

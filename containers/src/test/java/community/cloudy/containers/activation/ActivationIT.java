@@ -126,7 +126,8 @@ class ActivationIT {
         new DiscoveryBoard(node.discovery()),
         (check, target, timeout) -> probe(check, target, dockerd),
         List::of,
-        SAVED::contains);
+        SAVED::contains,
+        stack -> false);
   }
 
   /** The engine's ports are in a namespace of its own: so is who tries them. */

@@ -60,7 +60,7 @@ final class AppContractTest {
 
   private static Supplier<EngineInfo> docker(String version, boolean limitsMemory) {
     EngineVersion engine = new EngineVersion(version, "1.41", "linux/amd64", "6.1");
-    return () -> new EngineInfo(engine, "/", "overlay2", 2, limitsMemory, false, List.of());
+    return () -> new EngineInfo(engine, "/", "overlay2", 2, limitsMemory, false, false, List.of());
   }
 
   private static MachineCheck machine(long total, long available, boolean limitsMemory) {

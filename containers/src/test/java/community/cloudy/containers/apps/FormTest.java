@@ -3,16 +3,11 @@ package community.cloudy.containers.apps;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -100,17 +95,5 @@ final class FormTest {
     assertThatThrownBy(() -> fill("OWNER", "a\u2028b")).hasMessageContaining("one line");
     assertThat(fill("OWNER", "it's 5 \\ \"x\"").env())
         .contains("OWNER=\"it's 5 \\\\ \\\"x\\\"\"\n");
-  }
-
-  @Test
-  void keepsSecretsForTheOwnerAlone(@TempDir Path temp) throws IOException {
-    Path folder = temp.resolve("notes");
-    fill(LEAST, port -> true).write(folder);
-    for (String file : new String[] {".env", "secrets/key", "secrets/password"}) {
-      assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve(file))))
-          .isEqualTo("rw-------");
-    }
-    assertThat(folder.resolve("secrets/password")).hasContent("correct horse");
-    assertThat(folder.resolve("compose.yaml")).hasContent(SampleApp.COMPOSE);
   }
 }

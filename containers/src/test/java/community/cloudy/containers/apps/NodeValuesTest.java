@@ -78,7 +78,12 @@ public final class NodeValuesTest {
   private Map<String, String> supply(FrontDoor door, String stack, Map<String, String> moved) {
     StackHooks.Target target =
         new StackHooks.Target(
-            stack, "compose.yaml", file -> Optional.ofNullable(files.get(file)), moved, false);
+            stack,
+            "compose.yaml",
+            file -> Optional.ofNullable(files.get(file)),
+            moved,
+            false,
+            Optional.empty());
     files.putAll(of(door).apply(target));
     assertThat(of(door).apply(target)).as("a second time").isEmpty();
     return EnvFile.read(Installation.env(files));
@@ -137,7 +142,8 @@ public final class NodeValuesTest {
   @Test
   void aClosedPortIsToldItsHomeAddressUntilItsNameResolves() {
     Optional<FrontDoor.HomePort> home =
-        Optional.of(new FrontDoor.HomePort("http://10.1.2.3:7500", new InetSocketAddress(7500)));
+        Optional.of(
+            new FrontDoor.HomePort("http://10.1.2.3:7500", new InetSocketAddress(7500), List.of()));
     assertThat(supply(new Door(false, false, home), "pad", Map.of()))
         .containsEntry("CLOUDY_URL", "http://10.1.2.3:8080");
 

@@ -140,7 +140,7 @@ final class WebSourceIT {
         "2130706433"
       })
   void doesNotReachThisNodeOrItsLink(String host) {
-    assertThatThrownBy(() -> WebSource.at("http://" + host + "/x", Reach.ordinary(), CLOCK))
+    assertThatThrownBy(() -> WebSource.at("http://" + host + "/x", new Reach(Set.of()), CLOCK))
         .isInstanceOf(AppException.class)
         .hasMessageContaining("a link-local address, or one of this node or its containers");
   }
@@ -157,13 +157,13 @@ final class WebSourceIT {
         "http://10.1.2.3/ x"
       })
   void refusesWhatIsNoPlainWebAddress(String text) {
-    assertThatThrownBy(() -> WebSource.at(text, Reach.ordinary(), CLOCK))
+    assertThatThrownBy(() -> WebSource.at(text, new Reach(Set.of()), CLOCK))
         .hasMessageContaining("its address must be");
   }
 
   @Test
   void takesPrivateAddressesForTheyAreTheCommunity() {
-    assertThat(WebSource.at("http://10.1.2.3/apps", Reach.ordinary(), CLOCK)).isNotNull();
+    assertThat(WebSource.at("http://10.1.2.3/apps", new Reach(Set.of()), CLOCK)).isNotNull();
   }
 
   @ParameterizedTest

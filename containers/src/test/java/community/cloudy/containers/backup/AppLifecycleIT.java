@@ -18,6 +18,7 @@ import community.cloudy.containers.apps.NodeValuesTest;
 import community.cloudy.containers.apps.RunningApps;
 import community.cloudy.containers.apps.ShippedApps;
 import community.cloudy.containers.engine.Container;
+import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.ServiceState;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
@@ -190,7 +191,7 @@ final class AppLifecycleIT {
         List.of(
             () -> stacks.down("notes", Progress.NONE),
             () -> stacks.apply("notes", "anna", Progress.NONE),
-            () -> stacks.rollback("notes", 1, "anna", Progress.NONE),
+            () -> stacks.rollback("notes", 1, "anna", Saving.NONE, Progress.NONE),
             () -> stacks.remove("notes", true, Progress.NONE),
             () -> stacks.up("notes", Progress.NONE));
     assertThat(requests)

@@ -283,7 +283,8 @@ final class BackupsIT {
   }
 
   private static void restoreNetwork(SavedStack saved, List<Grant> allow) {
-    node.backups().restore(saved.id(), Optional.empty(), false, allow, "anna", Progress.NONE);
+    node.backups()
+        .restore(saved.id(), Optional.empty(), false, false, false, allow, "anna", Progress.NONE);
   }
 
   @Test
@@ -315,7 +316,7 @@ final class BackupsIT {
             .replace("\nvolumes:", "\n" + once));
     node.compose(folder, "-p", "theirs", "up", "-d");
     node.dockerd().docker("wait", node.dockerd().container("theirs", "once"));
-    node.stacks().adopt("theirs", "anna");
+    node.stacks().adopt("theirs", false, "anna");
 
     node.backups().create("theirs", "asked", Progress.NONE);
 
@@ -364,7 +365,7 @@ final class BackupsIT {
         folder.resolve(".env"), "DATA=" + folder.resolve("library") + "\nWORD='it\\'s'\n");
     node.compose(folder, "up", "-d");
     inService("photos", "app", "echo saved >/data/note");
-    node.stacks().adopt("photos", "anna");
+    node.stacks().adopt("photos", false, "anna");
     SavedStack saved = node.backups().create("photos", "asked", Progress.NONE);
     node.stacks().remove("photos", false, Progress.NONE);
     Files.move(folder, temp.resolve("dead-disk"));
@@ -473,7 +474,7 @@ final class BackupsIT {
         secrets: {word: {file: ./sample.txt}}
         """);
 
-    assertThatThrownBy(() -> node.stacks().adopt("unlike", "anna"))
+    assertThatThrownBy(() -> node.stacks().adopt("unlike", false, "anna"))
         .hasMessageContainingAll(
             "value of WORD",
             "value of MORE",

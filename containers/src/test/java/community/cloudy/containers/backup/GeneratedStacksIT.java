@@ -13,6 +13,7 @@ import community.cloudy.containers.backup.GeneratedStack.Origin;
 import community.cloudy.containers.backup.GeneratedStack.Variant;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.stacks.StackFiles;
+import community.cloudy.containers.stacks.Wanted;
 import community.cloudy.gossip.serf.host.Exec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -109,7 +110,12 @@ final class GeneratedStacksIT {
     node = SavingNode.withArchives(temp);
     String compose = "services: {a: {image: a}, b: {image: a, volumes_from: [a]}}";
 
-    assertThat(node.stacks().queries().validate(NAME, StackFiles.of(compose)).toString())
+    assertThat(
+            node.stacks()
+                .queries()
+                .plan(NAME, Wanted.of(StackFiles.of(compose)))
+                .refusals()
+                .toString())
         .contains("volumes_from");
   }
 
@@ -205,7 +211,8 @@ final class GeneratedStacksIT {
   private void restore(String id, boolean overwriteShared) {
     Restored unused =
         node.backups()
-            .restore(id, Optional.empty(), true, overwriteShared, grants, "anna", Progress.NONE);
+            .restore(
+                id, Optional.empty(), true, overwriteShared, false, grants, "anna", Progress.NONE);
   }
 
   private void start() throws Exception {
@@ -236,7 +243,7 @@ final class GeneratedStacksIT {
     } else {
       node.dockerd().docker("compose", "--project-directory=" + home, "up", "-d");
     }
-    node.stacks().adopt(NAME, "anna");
+    node.stacks().adopt(NAME, false, "anna");
     if (stack.origin() == Origin.ADOPTED_AND_APPLIED) {
       node.stacks().apply(NAME, "anna", Progress.NONE);
     }

@@ -197,7 +197,7 @@ final class GoesOnIT {
     Files.write(
         folder.resolve(StackFiles.COMPOSE), files("four").content().get(StackFiles.COMPOSE));
     node.compose(folder, "-p", "theirs", "up", "-d");
-    node.stacks().adopt("theirs", "anna");
+    node.stacks().adopt("theirs", false, "anna");
     String before = running("theirs");
 
     // Here the agent is killed.

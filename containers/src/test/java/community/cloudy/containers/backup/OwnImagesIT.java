@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -80,7 +81,8 @@ final class OwnImagesIT {
     node.dockerd().docker("rmi", "garden/tool:3");
 
     Trials trials = new Trials(node.engine(), node.stacks(), new DiskFloor(1));
-    assertThat(trials.run(node.saved().resolve(saved.id() + ".zip"), Progress.NONE)).isPositive();
+    assertThat(trials.test(node.saved().resolve(saved.id() + ".zip"), Progress.NONE).took())
+        .isPositive();
     assertThat(images()).doesNotContain("garden", "trial");
 
     restore(saved, "garden");
@@ -136,11 +138,20 @@ final class OwnImagesIT {
       }
       writer.finish(
           new Manifest(
-              now.stack(), now.made(), now.reason(), now.files(), now.data(), now.images()));
+              now.stack(),
+              now.made(),
+              now.reason(),
+              now.files(),
+              now.data(),
+              now.images(),
+              StackFiles.COMPOSE,
+              List.of(),
+              false,
+              List.of()));
     }
     Trials trials = new Trials(node.engine(), node.stacks(), new DiskFloor(1));
 
-    assertThatThrownBy(() -> trials.run(earlier, Progress.NONE))
+    assertThatThrownBy(() -> trials.test(earlier, Progress.NONE))
         .hasMessage(
             "The image old/tool:1 is only on this box, and not in this backup: a new box could not"
                 + " start shed. Make a new backup.");

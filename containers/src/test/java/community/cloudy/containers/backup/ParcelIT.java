@@ -15,6 +15,7 @@ import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.stacks.Obstacle;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
+import community.cloudy.containers.stacks.StacksRig;
 import community.cloudy.gossip.serf.host.Exec;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -127,7 +128,7 @@ final class ParcelIT {
   private static Changes changes() throws IOException {
     try (var data =
         new Changes.Reader(node.engine(), node.stacks().data("wiki").own(), node.stacks().work())) {
-      return data.read(node.stacks().appliedFiles("wiki").hash());
+      return data.read(node.stacks().appliedFiles("wiki").hash(), path -> false, Optional.empty());
     }
   }
 
@@ -352,7 +353,7 @@ final class ParcelIT {
     create(StackFiles.of(APP.formatted("")));
     node.stacks().relief().keepUp("wiki");
     assertThat(inspected("{{.HostConfig.RestartPolicy.Name}}")).isEqualTo("no");
-    node.stacks().relief().freeze("wiki");
+    StacksRig.pause(node.stacks(), "wiki");
     Stacks again = node.stacksAnew(temp);
     again.restore();
     assertThat(inspected("{{.State.Status}}")).isEqualTo("running");

@@ -8,11 +8,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.StackExits;
+import community.cloudy.containers.engine.ImageApi;
 import community.cloudy.containers.images.UnusedImages;
 import community.cloudy.containers.stacks.ImagePin;
 import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
+import community.cloudy.containers.stacks.deploy.StackImages;
 import community.cloudy.gossip.serf.host.Exec;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -166,7 +168,7 @@ final class PinnedImagesIT {
             node.engine(), stacks, temp.resolve("images.json"), Optional.empty(), () -> 0)) {
       unused.prune(Duration.ZERO);
       assertThat(node.engine().images().isHere(old)).isTrue();
-      stacks.rollback("app", 1, "ana", progress);
+      stacks.rollback("app", 1, "ana", Saving.NONE, progress);
       assertThat(imageId()).isEqualTo(old);
       stacks.remove("app", false, progress);
       assertThat(unused.prune(Duration.ZERO).images())
@@ -286,7 +288,7 @@ final class PinnedImagesIT {
 
     stacks.update("app", stacks.files("app"), Optional.empty(), "ana", saving(), progress);
     assertThat(read("app", "/data/seen").lines()).containsExactly("one", "two");
-    assertThatThrownBy(() -> stacks.rollback("app", 1, "ana", progress))
+    assertThatThrownBy(() -> stacks.rollback("app", 1, "ana", Saving.NONE, progress))
         .hasMessageContaining("has been deleted");
   }
 
@@ -455,7 +457,14 @@ final class PinnedImagesIT {
     ImagePin pin = stacks.pinnedImages().of("app").get(0);
     ImagePin foreign =
         new ImagePin("app", pin.name(), "sha256:" + "0".repeat(64), pin.digest(), false, "s390x");
-    assertThat(foreign.obtain(node.engine().images(), progress))
+    ImageApi images = node.engine().images();
+    assertThat(
+            foreign.obtainBy(
+                images,
+                wanted ->
+                    images
+                        .find(wanted)
+                        .orElseGet(() -> StackImages.pull(images, wanted, progress))))
         .as("another architecture's pin is found by its digest")
         .contains(pin);
   }

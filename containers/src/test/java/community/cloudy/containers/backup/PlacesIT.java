@@ -57,7 +57,7 @@ final class PlacesIT {
 
   private static Restored restore(String id, boolean overwrite, List<Grant> allow) {
     return node.backups()
-        .restore(id, Optional.empty(), true, overwrite, allow, "anna", Progress.NONE);
+        .restore(id, Optional.empty(), true, overwrite, false, allow, "anna", Progress.NONE);
   }
 
   private static Backups restarted(DiskFloor floor) {
@@ -361,7 +361,7 @@ final class PlacesIT {
     node.compose(project, "up", "-d");
     Grant grant = new Grant(Grant.Kind.BIND, target.toString());
     node.stacks().grant(name, grant, "anna");
-    node.stacks().adopt(name, "anna");
+    node.stacks().adopt(name, false, "anna");
     return List.of(grant);
   }
 

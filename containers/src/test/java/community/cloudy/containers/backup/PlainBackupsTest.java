@@ -3,6 +3,7 @@ package community.cloudy.containers.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import community.cloudy.containers.stacks.StackFiles;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -39,7 +40,11 @@ final class PlainBackupsTest {
               "asked",
               List.of(compose),
               List.of(new Manifest.Data(volume, "photos", "", "volume0")),
-              List.of("web:1")));
+              List.of("web:1"),
+              StackFiles.COMPOSE,
+              List.of(),
+              false,
+              List.of()));
     }
     return id;
   }

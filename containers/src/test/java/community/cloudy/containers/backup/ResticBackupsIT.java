@@ -175,7 +175,7 @@ final class ResticBackupsIT {
     SavedStack copy = copies.take(saved.id(), (to, watch) -> back(to));
 
     Trials trials = new Trials(node.engine(), node.stacks(), new DiskFloor(1));
-    assertThat(trials.run(copies, copy.id(), Progress.NONE)).isPositive();
+    assertThat(trials.test(copies, copy.id(), Progress.NONE).took()).isPositive();
 
     SafeFile.deleteTree(tried);
     assertThat(node.backups().list()).hasSize(1);

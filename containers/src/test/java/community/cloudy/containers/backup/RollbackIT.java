@@ -120,7 +120,7 @@ final class RollbackIT {
   }
 
   private void restore(String id, Progress progress) {
-    node.backups().restore(id, Optional.empty(), true, true, List.of(), "ana", progress);
+    node.backups().restore(id, Optional.empty(), true, true, false, List.of(), "ana", progress);
   }
 
   private String shell(String script) throws Exception {
@@ -394,7 +394,7 @@ final class RollbackIT {
   private void aCloneThatWorksOnTheOriginalsFolderSaysSo(String id) {
     node.stacks().grant("clone", new Grant(Grant.Kind.BIND, disk.toString()), "ana");
 
-    node.backups().restore(id, Optional.of("clone"), false, false, List.of(), "ana", noting);
+    node.backups().restore(id, Optional.of("clone"), false, false, false, List.of(), "ana", noting);
     node.stacks().remove("clone", false, Progress.NONE);
 
     assertThat(notes).anyMatch(it -> it.contains("clone gets no copy of"));
@@ -552,12 +552,12 @@ final class RollbackIT {
     String good = archives.create(stack, "asked", Progress.NONE).id();
     shell("mv d/letter d/bad");
     String bad = archives.create(stack, "asked", Progress.NONE).id();
-    archives.restore(good, Optional.empty(), true, true, List.of(), "ana", Progress.NONE);
+    archives.restore(good, Optional.empty(), true, true, false, List.of(), "ana", Progress.NONE);
     assertThat(files()).isEqualTo(saved);
     assertThatThrownBy(
             () ->
                 archives.restore(
-                    bad, Optional.empty(), true, true, List.of(), "ana", Progress.NONE))
+                    bad, Optional.empty(), true, true, false, List.of(), "ana", Progress.NONE))
         .hasMessageContaining("is back");
     assertThat(files()).as("undone").isEqualTo(saved);
   }

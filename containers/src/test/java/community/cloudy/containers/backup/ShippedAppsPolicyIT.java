@@ -17,6 +17,7 @@ import community.cloudy.containers.stacks.Compose;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.containers.stacks.Times;
+import community.cloudy.containers.stacks.Wanted;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,7 +84,8 @@ final class ShippedAppsPolicyIT {
               Times.USUAL);
 
       stacks.hooks().supplyBy(NodeValuesTest.PLAIN);
-      assertThat(stacks.queries().validate(id.value(), files(APPS.get(id)))).isEmpty();
+      assertThat(stacks.queries().plan(id.value(), Wanted.of(files(APPS.get(id)))).refusals())
+          .isEmpty();
     }
   }
 }

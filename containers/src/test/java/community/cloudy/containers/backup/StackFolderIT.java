@@ -61,7 +61,8 @@ final class StackFolderIT {
   }
 
   private static void restore(String id, Grant... allow) {
-    node.backups().restore(id, Optional.empty(), true, List.of(allow), "anna", Progress.NONE);
+    node.backups()
+        .restore(id, Optional.empty(), true, false, false, List.of(allow), "anna", Progress.NONE);
   }
 
   @Test
@@ -129,7 +130,8 @@ final class StackFolderIT {
     Files.createFile(films.resolve("added"));
 
     Restored unused =
-        node.backups().restore(id, Optional.empty(), true, true, List.of(), "anna", Progress.NONE);
+        node.backups()
+            .restore(id, Optional.empty(), true, true, false, List.of(), "anna", Progress.NONE);
 
     assertThat(node.backups().coverage().of("tv").missing()).isEmpty();
     assertThat(Exec.run("find", "" + media).lines())
@@ -195,7 +197,7 @@ final class StackFolderIT {
           }
         };
 
-    node.backups().restore(id, Optional.empty(), true, List.of(), "anna", noting);
+    node.backups().restore(id, Optional.empty(), true, false, false, List.of(), "anna", noting);
 
     assertThat(file).hasSize(1 << 20);
     assertThat(notes).isEmpty();
@@ -212,7 +214,7 @@ final class StackFolderIT {
     node.compose(project, "up", "-d");
     Grant grant = new Grant(Grant.Kind.BIND, song.getParent().toString());
     node.stacks().grant("radio", grant, "anna");
-    node.stacks().adopt("radio", "anna");
+    node.stacks().adopt("radio", false, "anna");
     node.stacks().down("radio", Progress.NONE);
     String id = save("radio");
     node.stacks().remove("radio", false, Progress.NONE);

@@ -84,7 +84,7 @@ final class TrialsIT {
     Progress progress =
         (step, done, total) -> node.stacks().list().forEach(stack -> listed.add(stack.name()));
 
-    assertThat(trials().run(backup, progress)).isPositive();
+    assertThat(trials().test(backup, progress).took()).isPositive();
 
     assertThatNothingIsLeft();
     assertThat(node.stacks().get("garden").up()).isTrue();
@@ -134,7 +134,7 @@ final class TrialsIT {
       assertThat(node.stacks().keeps(as.orElse("pau-notes"))).isFalse();
     }
     trials()
-        .run(
+        .test(
             backup,
             (step, done, total) -> assertThat(node.stacks().keeps("cloudy-trial")).isFalse());
 
@@ -152,7 +152,7 @@ final class TrialsIT {
         saved(
             "caller", "ping -c 1 -W 1 $$(ip route | sed -n 's/default via //p' | cut -d ' ' -f 1)");
 
-    assertThatThrownBy(() -> trials().run(backup, Progress.NONE))
+    assertThatThrownBy(() -> trials().test(backup, Progress.NONE))
         .isInstanceOf(StackException.class);
 
     assertThatNothingIsLeft();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.Grant;
-import community.cloudy.containers.policy.Refusal;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.policy.YamlWriter;
 import java.nio.charset.StandardCharsets;
@@ -195,7 +194,7 @@ final class CommonFormTest {
 
     assertThat(variables.added()).containsExactly(Map.entry("DB_PASSWORD", "made"));
     assertThat(variables.refusals())
-        .extracting(Refusal::reason)
+        .extracting(it -> it.why().toString())
         .containsExactly("needs a value for DB", "needs a value for SMTP_PASSWORD: ask Jo");
     assertThat(variables.seen())
         .extracting(v -> v.name() + " " + v.state() + " " + v.standard())

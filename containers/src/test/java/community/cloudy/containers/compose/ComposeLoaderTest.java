@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.MergedModel;
-import community.cloudy.containers.policy.Refusal;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.policy.YamlWriter;
 import java.nio.file.Path;
@@ -108,7 +107,7 @@ final class ComposeLoaderTest {
         "services: {a: {image: x, volumes: ['v:/etc/app.conf']}}");
 
     assertThat(variables.refusals())
-        .extracting(Refusal::reason)
+        .extracting(it -> it.why().toString())
         .containsExactly("needs a value for USER");
     assertThat(form.made()).isEmpty();
   }

@@ -106,7 +106,10 @@ final class MergeIT {
   @BeforeEach
   void needsCompose2() {
     assumeTrue(
-        Compose.find(folder.resolve("no.sock"), folder).filter(it -> !it.isClassic()).isPresent(),
+        Compose.finder(folder.resolve("no.sock"), folder)
+            .get()
+            .filter(it -> !it.isClassic())
+            .isPresent(),
         "needs Compose 2");
   }
 

@@ -41,7 +41,7 @@ final class CarrierIT {
     try (Dockerd dockerd = Dockerd.shared();
         Engine engine =
             Engine.at(EngineConfig.of(dockerd.host()), InstantSource.system(), new Random(1));
-        Carrier carrier = Carrier.at(engine, List.of(place(from), place(to)), pipes)) {
+        Carrier carrier = Carrier.at(engine, List.of(place(from), place(to)), pipes, Tools.NONE)) {
       byte[] tar;
       try (InputStream all = carrier.copyOut(0)) {
         tar = all.readAllBytes();

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -104,7 +105,10 @@ class LeakIT {
     AtomicInteger heard = new AtomicInteger();
     ContainerApi containers = engine.containers();
     try (EngineStream log =
-            containers.logs(id, LogOptions.follow(1), line -> heard.incrementAndGet());
+            containers.logs(
+                id,
+                new LogOptions(true, Optional.empty(), 1, true, true),
+                line -> heard.incrementAndGet());
         EngineStream stats = containers.stats(id, sample -> {})) {
       await().atMost(Duration.ofSeconds(60)).until(() -> heard.get() > 0);
       assertThat(log.isDone() || stats.isDone()).isFalse();

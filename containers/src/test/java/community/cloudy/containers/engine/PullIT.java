@@ -105,17 +105,12 @@ class PullIT {
   private static void prunes(Engine engine) {
     String used = engine.containers().create(ContainerRequest.of(Dockerd.BUSYBOX));
     engine.volumes().create("kept", Map.of());
-    assertThat(engine.images().prune(Duration.ofHours(1)).images()).isEmpty();
     Set<String> kept = engine.images().ids(List.of(IMAGE, "127.0.0.1:5000/no/such:1"));
     assertThat(kept).hasSize(1);
-    assertThat(
-            engine
-                .images()
-                .prune(Duration.ofMinutes(-1), image -> !kept.contains(image.id()))
-                .images())
+    assertThat(engine.images().removeUnused(image -> !kept.contains(image.id())).images())
         .isEmpty();
 
-    Pruned pruned = engine.images().prune(Duration.ofMinutes(-1));
+    Pruned pruned = engine.images().removeUnused(image -> true);
 
     assertThat(pruned.images()).containsExactly(IMAGE);
     assertThat(pruned.bytes()).isGreaterThanOrEqualTo(SIZE);

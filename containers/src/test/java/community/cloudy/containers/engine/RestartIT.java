@@ -71,7 +71,10 @@ class RestartIT {
         Engine engine = engine(dockerd)) {
       String id = run(engine, "echo first >&2; " + COUNT, RestartPolicy.NO);
       Queue<LogLine> lines = new ConcurrentLinkedQueue<>();
-      try (EngineStream log = engine.containers().logs(id, LogOptions.follow(100), lines::add)) {
+      try (EngineStream log =
+          engine
+              .containers()
+              .logs(id, new LogOptions(true, Optional.empty(), 100, true, true), lines::add)) {
         await().atMost(LONG).until(() -> lines.size() > 10);
         engine.containers().stop(id, Duration.ofSeconds(10));
         assertThat(log.isDone()).isFalse();

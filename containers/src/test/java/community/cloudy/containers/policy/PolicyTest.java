@@ -45,7 +45,7 @@ final class PolicyTest {
         POLICY.judge(
             YamlReader.read("test", "services: {a: {image: x, volumes: ['/home/ana:/x']}}"), scope);
     assertThat(judgement.refusals()).hasSize(1);
-    assertThat(judgement.refusals().get(0).remedy()).contains("named volume");
+    assertThat(judgement.refusals().get(0).fix().toString()).contains("named volume");
   }
 
   private static Policy.Judgement judge(String yaml, String... grants) {
@@ -170,7 +170,9 @@ final class PolicyTest {
   void noRefusalNamesAnExceptionThatNobodyCanGrant() {
     assertThat(service("cap_add: ['A B'], devices: ['x:/y']").refusals())
         .hasSize(2)
-        .allMatch(refusal -> refusal.grants().isEmpty() && !refusal.remedy().contains("exception"));
+        .allMatch(
+            refusal ->
+                refusal.grants().isEmpty() && !refusal.fix().toString().contains("exception"));
   }
 
   @Test

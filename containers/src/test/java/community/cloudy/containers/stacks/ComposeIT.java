@@ -56,10 +56,10 @@ class ComposeIT {
 
     Path plugin = install("exec docker-compose \"$@\"");
     assertThat(compose.name()).isEqualTo("docker compose");
-    assertThat(compose.config(project)).contains("image: x");
+    assertThat(compose.config(project, warning -> {})).contains("image: x");
 
     Files.delete(plugin);
-    assertThat(compose.config(project)).contains("image: x");
+    assertThat(compose.config(project, warning -> {})).contains("image: x");
     assertThat(compose.name()).isEqualTo("docker-compose");
   }
 
@@ -69,7 +69,8 @@ class ComposeIT {
     install("rm \"$0\"; exit 1");
     assertThat(compose.name()).isEqualTo("docker compose");
 
-    assertThat(compose.config(project("services: {a: {image: x}}"))).contains("image: x");
+    assertThat(compose.config(project("services: {a: {image: x}}"), warning -> {}))
+        .contains("image: x");
   }
 
   @Test
@@ -87,7 +88,7 @@ class ComposeIT {
     Compose compose = RealCompose.find(folder.resolve("no.sock"), folder);
     Compose.Project project = project("services: {a: {image: x, colour: red}}");
 
-    assertThatThrownBy(() -> compose.config(project))
+    assertThatThrownBy(() -> compose.config(project, warning -> {}))
         .isInstanceOf(StackException.class)
         .hasMessageStartingWith("Could not read the stack it: Compose says: ")
         .hasMessageContaining("colour")

@@ -202,7 +202,7 @@ final class FoundFilesIT {
     Files.writeString(films.resolve("one"), "a film");
     StackFiles files = StackFiles.of(NOTES.replace("/path/to/notes", films.toString()));
 
-    assertThat(rig.stacks.queries().validate("one", files)).hasSize(1);
+    assertThat(rig.stacks.queries().plan("one", Wanted.of(files)).refusals()).hasSize(1);
     assertThatThrownBy(() -> rig.stacks.grant("_all", Grant.parse("privileged"), "ana"))
         .isInstanceOf(StackException.class);
     rig.stacks.grant("_all", Grant.parse("bind:" + root.resolve("media")), "ana");

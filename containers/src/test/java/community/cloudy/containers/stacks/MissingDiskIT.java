@@ -43,7 +43,7 @@ final class MissingDiskIT {
             StacksRig.sleeper(
                 "one", "volumes: [\"%s:/photos\"]\n    restart: always".formatted(photos));
         rig.stacks.create("album", files, "ana", Progress.NONE);
-        assertThat(rig.stacks.queries().missingDisks()).isEmpty();
+        assertThat(rig.stacks.queries().awaitedDisk("album")).isEmpty();
         assertIsRestartedByItsController(dockerd, rig);
         assertIsRestartedWhenItsDiskDropsOff(dockerd, rig, disk);
         assertCanWriteOnceItsDiskIsWritableAgain(dockerd, rig, disk);
@@ -51,7 +51,7 @@ final class MissingDiskIT {
         unmount(disk);
       }
 
-      assertThat(rig.stacks.queries().missingDisks()).containsExactly(disk);
+      assertThat(rig.stacks.queries().awaitedDisk("album")).contains(disk);
       assertThat(rig.stacks.queries().onDisks(Set.of(disk))).containsExactly("album");
       rig.stacks.restore();
       assertThat(dockerd.docker("ps", "-q")).as("runs on the bare folder").isEmpty();

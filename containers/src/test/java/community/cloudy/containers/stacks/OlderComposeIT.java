@@ -71,12 +71,12 @@ final class OlderComposeIT {
     Path home = folder.resolve("classic");
     Path plugins = Files.createDirectories(home.resolve(".docker/cli-plugins"));
     Files.createSymbolicLink(plugins.resolve("docker-compose"), Path.of("/bin/false"));
-    return Compose.find(folder.resolve("no.sock"), home).filter(Compose::isClassic);
+    return Compose.finder(folder.resolve("no.sock"), home).get().filter(Compose::isClassic);
   }
 
   private String read(Compose compose, Yaml.Fields model) throws IOException {
     Path file = Files.writeString(folder.resolve("run.yaml"), YamlWriter.write(model));
     Path none = Files.writeString(folder.resolve("none.env"), "");
-    return compose.config(new Compose.Project("stack", file, folder, none));
+    return compose.config(new Compose.Project("stack", file, folder, none), warning -> {});
   }
 }

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 
 /** The real Compose with the policy of a node at 10.1.2.3; no engine is needed to resolve. */
 final class RealCompose {
@@ -45,7 +46,7 @@ final class RealCompose {
 
   /** Finds Compose, or skips the test. */
   static Compose find(Path socket, Path home) {
-    Optional<Compose> compose = Compose.find(socket, home);
+    Optional<Compose> compose = Compose.finder(socket, home).get();
     assumeTrue(compose.isPresent(), "needs docker compose or docker-compose");
     return compose.get();
   }
@@ -75,6 +76,7 @@ final class RealCompose {
                 folder::read,
                 Optional.empty(),
                 EnvHistory.none()),
-            new StackFolder(staging));
+            new StackFolder(staging),
+            UnaryOperator.identity());
   }
 }

@@ -23,7 +23,7 @@ final class SettlingTest {
       throws InterruptedException {
     return new Settling(() -> now, this::pass)
         .await(
-            () -> List.of(new ServiceState("web", List.of(container.apply(time())))),
+            () -> List.of(new ServiceState("web", List.of(container.apply(time())), true)),
             Duration.ofMinutes(2),
             Duration.ofSeconds(3),
             () -> ready = ready.or(() -> Optional.of(time())));
@@ -62,7 +62,7 @@ final class SettlingTest {
   void aPausedServiceIsFailingWhateverItsLastCheckSaid() {
     for (ContainerHealth.State health : ContainerHealth.State.values()) {
       ServiceState paused =
-          new ServiceState("web", List.of(container(ContainerState.PAUSED, health)));
+          new ServiceState("web", List.of(container(ContainerState.PAUSED, health)), true);
 
       assertThat(paused.state()).isEqualTo(ServiceState.State.FAILING);
     }
@@ -149,7 +149,7 @@ final class SettlingTest {
   @Test
   void theFailureNamesTheReplicaThatIsNotWell() throws Exception {
     Container bad = runs(ContainerHealth.State.UNHEALTHY);
-    var web = new ServiceState("web", List.of(runs(ContainerHealth.State.HEALTHY), bad));
+    var web = new ServiceState("web", List.of(runs(ContainerHealth.State.HEALTHY), bad), true);
     var why =
         new Settling(() -> now, this::pass)
             .await(() -> List.of(web), Duration.ZERO, Duration.ZERO, () -> {});

@@ -104,7 +104,7 @@ final class SimulatedBox implements StackActions {
   }
 
   private static StackException failure() {
-    return new StackException(Code.FAILED, "It failed.");
+    return new StackException(Code.FAILED, Message.uncoded("It failed."));
   }
 
   /** Somebody uses the app, if it answers. */
@@ -276,7 +276,8 @@ final class SimulatedBox implements StackActions {
   @Override
   public void requireNoLayerData() {
     if (layerData) {
-      throw new StackException(StackException.Code.CONFLICT, "data in a container");
+      throw new StackException(
+          StackException.Code.CONFLICT, Message.uncoded("data in a container"));
     }
   }
 }

@@ -200,7 +200,7 @@ final class StacksIT {
     assertThat(rig.stacks.get("s").changed()).isFalse();
     assertThat(arguments("s")).contains("two");
 
-    rig.stacks.rollback("s", 1, "ana", Progress.NONE);
+    rig.stacks.rollback("s", 1, "ana", Saving.NONE, Progress.NONE);
 
     assertThat(arguments("s")).contains("one");
     assertThat(Files.readString(file)).contains("one");
@@ -341,7 +341,7 @@ final class StacksIT {
     assertThat(before.up()).isTrue();
     assertThat(before.folder()).contains(folder);
 
-    rig.stacks.adopt("theirs", "ana");
+    rig.stacks.adopt("theirs", false, "ana");
 
     Stack after = rig.stacks.get("theirs");
     assertThat(after.managed()).isTrue();
@@ -370,7 +370,7 @@ final class StacksIT {
         """;
     Files.writeString(folder.resolve("compose.yaml"), file.formatted("db", Dockerd.BUSYBOX));
     compose(folder, "up", "-d");
-    rig.stacks.adopt("old", "ana");
+    rig.stacks.adopt("old", false, "ana");
     dockerd.docker("exec", container(rig.stacks.get("old"), "db"), "touch", "/db/row");
     List<Place> volumes =
         rig.stacks.data("old").own().stream().filter(it -> it.kind() == Place.Kind.VOLUME).toList();
@@ -382,7 +382,7 @@ final class StacksIT {
     assertThat(volumes).hasSize(2).allMatch(it -> notes.toString().contains(it.source()));
     assertThat(rig.stacks.data("old").own()).containsAll(volumes);
 
-    rig.stacks.rollback("old", 1, "ana", Progress.NONE);
+    rig.stacks.rollback("old", 1, "ana", Saving.NONE, Progress.NONE);
     assertThat(dockerd.docker("exec", container(rig.stacks.get("old"), "db"), "ls", "/db"))
         .contains("row");
   }

@@ -50,6 +50,16 @@ public final class StacksRig implements AutoCloseable {
     stacks.change(name, Progress.NONE, stack -> stack.halt(Progress.NONE));
   }
 
+  /** Pauses a stack as a replica does, and leaves it as a crash then would. */
+  public static void pause(Stacks stacks, String name) {
+    stacks
+        .controllers()
+        .inTurn(
+            name,
+            StackQueue.Turn.EXCLUSIVE,
+            stack -> stack.quiesce(new Quiesce.Pause(), Progress.NONE));
+  }
+
   /** Removes the stacks of this node, with their data. */
   void removeAll() {
     for (Stack stack : stacks.list()) {

@@ -136,7 +136,7 @@ final class SwarmIT {
     downLeavesNothingButData();
     isRemovedOnceNobodyUsesItsNetworkAnyMore();
 
-    backups.restore(saved.id(), Optional.empty(), false, PORTS, "ana", Progress.NONE);
+    backups.restore(saved.id(), Optional.empty(), false, false, false, PORTS, "ana", Progress.NONE);
 
     assertThat(service("web").state()).isEqualTo(ServiceState.State.OK);
     assertThat(nodes(service("web"))).hasSize(3);
@@ -197,7 +197,13 @@ final class SwarmIT {
         };
     Health well = new Health(Health.State.OK, "connected");
     try (Activation activation =
-        Activation.start(engine, board, (check, target, timeout) -> well, shared, name -> false)) {
+        Activation.start(
+            engine,
+            board,
+            (check, target, timeout) -> well,
+            shared,
+            name -> false,
+            stack -> false)) {
       // The second look begins when the first is over.
       await().atMost(Duration.ofMinutes(1)).until(() -> looks.get() > 1);
       assertThat(activation.problems()).isEmpty();
@@ -294,7 +300,7 @@ final class SwarmIT {
             .queries()
             .plan("shop", new Wanted(StackFiles.of(host), Map.of(), List.of(), true));
     assertThat(plan.refusals())
-        .anyMatch(refusal -> refusal.reason().equals("is not supported in a Swarm"))
+        .anyMatch(refusal -> refusal.why().toString().equals("is not supported in a Swarm"))
         .anyMatch(refusal -> refusal.grants().equals(PORTS));
   }
 

@@ -407,7 +407,7 @@ final class TruthIT {
     dockerd.docker(
         "exec", dockerd.container("old", "db"), "sh", "-c", "echo precious > /data/word");
 
-    stacks.adopt("old", "ana");
+    stacks.adopt("old", false, "ana");
     stacks.apply("old", "ana", Progress.NONE);
     stacks.down("old", Progress.NONE);
     stacks.up("old", Progress.NONE);

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +27,7 @@ final class KeptStoresTest {
   @BeforeEach
   void create() {
     stores =
-        new KeptStores(temp.resolve("state"), Reach.ordinary(), () -> StoreNode.ANY, () -> NOW);
+        new KeptStores(temp.resolve("state"), new Reach(Set.of()), () -> StoreNode.ANY, () -> NOW);
   }
 
   private void write(String app, String compose) throws IOException {

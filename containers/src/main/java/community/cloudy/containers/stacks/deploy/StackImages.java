@@ -32,11 +32,6 @@ public final class StackImages {
     return service.get("build").isEmpty() ? service.text("image") : Optional.empty();
   }
 
-  /** Returns one, and pulls it if it is not here. */
-  public static Image get(ImageApi images, String name, Progress progress) {
-    return images.find(name).orElseGet(() -> pull(images, name, progress));
-  }
-
   public static Image pull(ImageApi images, String name, Progress progress) {
     Progress meter = new TransferMeter(progress);
     return images.pull(
