@@ -11,16 +11,8 @@ public final class AuthException extends RefusedException {
 
   private transient Optional<Path> damagedFile = Optional.empty();
 
-  AuthException(Code code, String message) {
-    super(code, message, null);
-  }
-
   AuthException(Code code, Message message) {
     super(code, message, null);
-  }
-
-  AuthException(Code code, String message, Throwable cause) {
-    super(code, message, cause);
   }
 
   AuthException(Code code, Message message, Throwable cause) {

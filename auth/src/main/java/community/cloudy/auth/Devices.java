@@ -136,17 +136,12 @@ public final class Devices {
   }
 
   /**
-   * Makes one.
+   * Makes one that the admin {@code issuer} has seen, and that ends when they are shut out.
    *
    * @return the password, which is not kept and must be shown now
    * @throws AuthException {@link Code#INVALID}, {@link Code#EXISTS}, {@link Code#FORBIDDEN}, {@link
    *     Code#FULL} or {@link Code#STORAGE}
    */
-  public Secret create(LoginResult.Accepted owner, String name) {
-    return create(owner, name, "");
-  }
-
-  /** Makes one that the admin {@code issuer} has seen, and that ends when they are shut out. */
   public synchronized Secret create(LoginResult.Accepted owner, String name, String issuer) {
     Person person = owner.person();
     if (person.means() != Person.Means.LOCAL && person.means() != Person.Means.LDAP) {

@@ -133,30 +133,20 @@ public final class Invites {
   }
 
   /**
-   * Makes one for a new account.
+   * Makes one for a new account, which ends when {@code issuer} is shut out or demoted.
    *
    * @param life until it expires, at most 31 days; empty means seven
    * @throws AuthException {@link Code#INVALID}, {@link Code#FULL} or {@link Code#STORAGE}
    */
-  public Made create(Role role, Optional<Duration> life) {
-    return create(role, life, "");
-  }
-
-  /** Makes one for a new account, which ends when {@code issuer} is shut out or demoted. */
   public Made create(Role role, Optional<Duration> life, String issuer) {
     return create(role, Optional.empty(), life, issuer);
   }
 
   /**
-   * Makes one by which somebody who has an account chooses another password.
+   * Makes one for another password, which ends when {@code issuer} is shut out or demoted.
    *
    * @throws AuthException as the other, and {@link Code#NOT_FOUND}
    */
-  public Made create(String login, Optional<Duration> life) {
-    return create(login, life, "");
-  }
-
-  /** Makes one for another password, which ends when {@code issuer} is shut out or demoted. */
   public Made create(String login, Optional<Duration> life, String issuer) {
     return create(users.get(login).role(), Optional.of(login), life, issuer);
   }

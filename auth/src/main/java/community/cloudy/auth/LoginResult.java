@@ -41,11 +41,6 @@ public sealed interface LoginResult {
     }
 
     /** Returns what to tell them, the same for all reasons but those. */
-    public String message() {
-      return said().toString();
-    }
-
-    /** Returns the same with its code, for translation. */
     public Message said() {
       return refusal
           .map(
@@ -81,10 +76,6 @@ public sealed interface LoginResult {
    * @param fix what to do, a sentence
    */
   record Unavailable(Message cause, Message fix) implements LoginResult {
-    /** Makes one from finished English. */
-    public Unavailable(String reason, String remedy) {
-      this(Message.uncoded(reason), Message.uncoded(remedy));
-    }
 
     /** Returns the cause in English. */
     public String reason() {

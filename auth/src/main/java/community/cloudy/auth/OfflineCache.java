@@ -140,14 +140,6 @@ public final class OfflineCache {
     return (int) entries.keySet().stream().filter(name -> fresh(name).isPresent()).count();
   }
 
-  /** Forgets everybody. */
-  public synchronized void clear() {
-    entries.clear();
-    macs.clear();
-    hashing.clear();
-    saveForgotten();
-  }
-
   /**
    * Notes that the directory let somebody in just now, who typed {@code name}. The same password
    * again costs no slow hash within one process, and no write within an hour. Where the hasher is

@@ -67,13 +67,6 @@ public final class Sessions implements AutoCloseable {
   /**
    * Starts with those whom {@link #close} has written to {@code path}, if anything, and deletes it;
    * if that fails, with nobody, or whoever is logged out would be in again after the next start.
-   */
-  public static Sessions open(Path path, Limits limits, InstantSource clock, SecureRandom random) {
-    return open(path, limits, clock, clock, random);
-  }
-
-  /**
-   * Starts in the same way.
    *
    * @param clock the time of day, which may be set
    * @param running goes on as time does, whatever happens to {@code clock}

@@ -46,8 +46,8 @@ final class DevicesTest {
 
   @Test
   void aPasswordIsNotKeptAndHoldsHoweverItIsTypedUntilItIsRevoked() {
-    Secret phone = devices().create(MARIA, "Núria's phone: old");
-    Secret tv = devices().create(MARIA, "TV");
+    Secret phone = devices().create(MARIA, "Núria's phone: old", "");
+    Secret tv = devices().create(MARIA, "TV", "");
 
     assertThat(folder.resolve("devices")).content().doesNotContain(phone.revealText());
     assertThat(
@@ -64,7 +64,7 @@ final class DevicesTest {
 
   @Test
   void aLockedAccountStopsItsDevices() {
-    Secret phone = devices().create(MARIA, "phone");
+    Secret phone = devices().create(MARIA, "phone", "");
     users.lock("maria");
 
     assertThat(devices().verify(phone)).isEmpty();
@@ -72,7 +72,7 @@ final class DevicesTest {
 
   @Test
   void thoseOfTheDirectoryHoldForNinetyDaysAfterALoginWithTheGroupsOfThen() {
-    Secret phone = devices().create(JOAN, "phone");
+    Secret phone = devices().create(JOAN, "phone", "");
     clock.advance(Duration.ofDays(89));
     assertThat(devices().verify(phone)).contains(JOAN);
     clock.advance(Duration.ofDays(1));
@@ -84,7 +84,7 @@ final class DevicesTest {
 
   @Test
   void whoGetsTheNameOfSomebodyInTheDirectoryDoesNotGetTheirDevices() {
-    Secret phone = devices().create(JOAN, "phone");
+    Secret phone = devices().create(JOAN, "phone", "");
     users.add("joan", Role.ADMIN, Secret.of("planted-canary"));
 
     assertThat(devices().verify(phone)).isEmpty();
@@ -93,9 +93,9 @@ final class DevicesTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "..", "a/b", "a\nb", "phone"})
   void aNameThatCannotBeToldApartIsRefused(String name) {
-    Secret unused = devices().create(MARIA, "phone");
+    Secret unused = devices().create(MARIA, "phone", "");
 
-    assertThatThrownBy(() -> devices().create(MARIA, name)).isInstanceOf(AuthException.class);
+    assertThatThrownBy(() -> devices().create(MARIA, name, "")).isInstanceOf(AuthException.class);
     assertThat(devices().list()).hasSize(1);
   }
 }

@@ -44,7 +44,7 @@ final class InvitesTest {
 
   @Test
   void isGoodOnceHoweverItIsTypedAndAfterARestart() throws IOException {
-    Made made = invites.create(Role.OPERATOR, USUAL);
+    Made made = invites.create(Role.OPERATOR, USUAL, "");
     String typed = made.code().revealText().toUpperCase(Locale.ROOT).replace("-", " ");
     assertThat(Files.readString(folder.resolve("invites")))
         .doesNotContain(made.code().revealText());
@@ -58,7 +58,7 @@ final class InvitesTest {
   @Test
   void isGoodStillWhenANameOrAPasswordDoesNotDo() {
     users.add("joan", Role.VIEWER, PASSWORD);
-    Secret code = invites.create(Role.VIEWER, USUAL).code();
+    Secret code = invites.create(Role.VIEWER, USUAL, "").code();
 
     refuses(Code.EXISTS, () -> invites.accept(code, "joan", PASSWORD));
     refuses(Code.INVALID, () -> invites.accept(code, "maria", Secret.of("short")));
@@ -70,7 +70,7 @@ final class InvitesTest {
   @Test
   void changesThePasswordOfOneAccountAlone() {
     users.add("joan", Role.ADMIN, PASSWORD);
-    Secret code = invites.create("joan", USUAL).code();
+    Secret code = invites.create("joan", USUAL, "").code();
 
     refuses(Code.FORBIDDEN, () -> invites.accept(code, "maria", PASSWORD));
     invites.accept(code, "joan", Secret.of("battery staple"));
@@ -78,13 +78,13 @@ final class InvitesTest {
     LoginName joan = LoginName.parse("joan").orElseThrow();
     assertThat(users.verify(joan, Secret.of("battery staple"))).isPresent();
     assertThat(users.verify(joan, PASSWORD)).isEmpty();
-    refuses(Code.NOT_FOUND, () -> invites.create("nobody", USUAL));
+    refuses(Code.NOT_FOUND, () -> invites.create("nobody", USUAL, ""));
   }
 
   @Test
   void endsAfterItsTimeOrWhenItIsWithdrawn() {
-    Made first = invites.create(Role.VIEWER, Optional.of(Duration.ofDays(2)));
-    Made second = invites.create(Role.VIEWER, USUAL);
+    Made first = invites.create(Role.VIEWER, Optional.of(Duration.ofDays(2)), "");
+    Made second = invites.create(Role.VIEWER, USUAL, "");
     invites.withdraw(second.invite().id());
     refuses(Code.NOT_FOUND, () -> invites.accept(second.code(), "maria", PASSWORD));
     refuses(Code.NOT_FOUND, () -> invites.withdraw(second.invite().id()));
@@ -93,17 +93,17 @@ final class InvitesTest {
 
     refuses(Code.NOT_FOUND, () -> invites.accept(first.code(), "maria", PASSWORD));
     assertThat(invites.list()).isEmpty();
-    refuses(Code.INVALID, () -> invites.create(Role.VIEWER, Optional.of(Duration.ofDays(32))));
+    refuses(Code.INVALID, () -> invites.create(Role.VIEWER, Optional.of(Duration.ofDays(32)), ""));
   }
 
   @Test
   void keepsAHundredAtTheMost() {
     for (int i = 0; i < 100; i++) {
-      assertThat(invites.create(Role.VIEWER, USUAL).code().revealText())
+      assertThat(invites.create(Role.VIEWER, USUAL, "").code().revealText())
           .matches("[a-z2-9]{4}(-[a-z2-9]{4}){2}");
     }
-    refuses(Code.FULL, () -> invites.create(Role.VIEWER, USUAL));
+    refuses(Code.FULL, () -> invites.create(Role.VIEWER, USUAL, ""));
     clock.advance(Duration.ofDays(8));
-    assertThat(invites.create(Role.VIEWER, USUAL).invite().login()).isEmpty();
+    assertThat(invites.create(Role.VIEWER, USUAL, "").invite().login()).isEmpty();
   }
 }

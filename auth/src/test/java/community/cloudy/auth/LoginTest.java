@@ -111,9 +111,9 @@ final class LoginTest {
   @Test
   void saysTheSameWhateverTheReason() {
     locals.add("maria", Role.ADMIN, Secret.of("another password"));
-    String unknown = ((LoginResult.Rejected) attempt("nobody")).message();
-    String wrong = ((LoginResult.Rejected) attempt("maria")).message();
-    String invalid = ((LoginResult.Rejected) attempt("\u0000")).message();
+    String unknown = ((LoginResult.Rejected) attempt("nobody")).said().toString();
+    String wrong = ((LoginResult.Rejected) attempt("maria")).said().toString();
+    String invalid = ((LoginResult.Rejected) attempt("\u0000")).said().toString();
 
     assertThat(List.of(wrong, invalid)).containsOnly(unknown);
     assertThat(audit.read(3, Filter.ALL))
@@ -126,7 +126,7 @@ final class LoginTest {
   void tellsThePersonWhatTheDirectoryHasThemDo() {
     verdict = new Verdict.Refused("data 773", Optional.of(Refusal.MUST_CHANGE));
 
-    assertThat(((LoginResult.Rejected) attempt("joan")).message())
+    assertThat(((LoginResult.Rejected) attempt("joan")).said().toString())
         .contains("must be changed first")
         .doesNotContain("773");
   }
@@ -139,7 +139,9 @@ final class LoginTest {
     verdict = new Verdict.Unreachable(DOWN);
     assertThat(accepted(attempt("joan")).means()).isEqualTo(Person.Means.LDAP_OFFLINE);
     verdict = new Verdict.Unable(DOWN);
-    assertThat(attempt("joan")).isEqualTo(new LoginResult.Unavailable("it is down", "Wait."));
+    assertThat(attempt("joan"))
+        .isEqualTo(
+            new LoginResult.Unavailable(Message.uncoded("it is down"), Message.uncoded("Wait.")));
   }
 
   @Test

@@ -177,7 +177,7 @@ final class SignInTest {
   void aPhoneMayBeAMinuteOffAndBeyondThatTheNodeTellsItsTime() {
     LoginResult far = withCode(OneTimeCode.at(KEY, clock.instant().plus(STEP.multipliedBy(3))));
 
-    assertThat(((LoginResult.Rejected) far).message()).contains("2026-11-24 10:15 UTC");
+    assertThat(((LoginResult.Rejected) far).said().toString()).contains("2026-11-24 10:15 UTC");
     assertThat(role(withCode(OneTimeCode.at(KEY, clock.instant().plus(STEP.multipliedBy(2))))))
         .isEqualTo(Role.ADMIN);
   }
