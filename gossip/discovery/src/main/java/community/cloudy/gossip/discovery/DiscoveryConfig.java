@@ -40,32 +40,4 @@ public record DiscoveryConfig(
   public DiscoveryConfig {
     trustedKeys = Set.copyOf(trustedKeys);
   }
-
-  /** Makes that of a node which checks no services of others. */
-  public DiscoveryConfig(
-      String node,
-      String community,
-      Profile profile,
-      PrivateKey privateKey,
-      PublicKey publicKey,
-      Set<String> trustedKeys,
-      boolean mdns,
-      String version,
-      boolean legacyTag,
-      Duration hideAfter,
-      Path folder) {
-    this(
-        node,
-        community,
-        profile,
-        privateKey,
-        publicKey,
-        trustedKeys,
-        mdns,
-        version,
-        legacyTag,
-        hideAfter,
-        false,
-        folder);
-  }
 }

@@ -7,8 +7,6 @@ import community.cloudy.base.RefusedException;
 public final class DiscoveryException extends RefusedException {
   private static final long serialVersionUID = 1;
 
-  private final Code code;
-
   /** Why a request was refused. */
   public enum Code {
     /** The caller's arguments are wrong. */
@@ -30,31 +28,12 @@ public final class DiscoveryException extends RefusedException {
   }
 
   /** Creates one; {@code message} is for people. */
-  public DiscoveryException(Code code, String message) {
-    super(code.reason, message, null);
-    this.code = code;
-  }
-
-  /** Creates one that can be translated. */
   public DiscoveryException(Code code, Message message) {
     super(code.reason, message, null);
-    this.code = code;
   }
 
   /** Creates one with the failure that caused it. */
-  public DiscoveryException(Code code, String message, Throwable cause) {
-    super(code.reason, message, cause);
-    this.code = code;
-  }
-
-  /** Creates one that can be translated, with its cause. */
   public DiscoveryException(Code code, Message message, Throwable cause) {
     super(code.reason, message, cause);
-    this.code = code;
-  }
-
-  /** Returns why the request was refused. */
-  public Code code() {
-    return code;
   }
 }

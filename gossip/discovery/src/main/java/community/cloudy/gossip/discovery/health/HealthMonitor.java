@@ -97,23 +97,11 @@ public final class HealthMonitor implements AutoCloseable {
     return pool;
   }
 
-  /** Starts to check a service, from unknown; a service of the same id is stopped first. */
-  public void start(String serviceId, Target target, CheckPlan plan) {
-    start(serviceId, () -> target, plan);
-  }
-
   /**
-   * Starts to check a service that may move, from unknown; a service of the same id is stopped
-   * first.
+   * Starts to check a service, from unknown; a service of the same id is stopped first.
    *
    * @param target where it is, asked before each probe
-   */
-  public void start(String serviceId, Supplier<Target> target, CheckPlan plan) {
-    start(serviceId, target, plan, false);
-  }
-
-  /**
-   * Does the same; if the service {@code isLocal} to this machine, a refusal is confirmed at once.
+   * @param isLocal whether it is on this machine, so that a refusal is confirmed at once
    */
   public void start(String serviceId, Supplier<Target> target, CheckPlan plan, boolean isLocal) {
     stop(serviceId);

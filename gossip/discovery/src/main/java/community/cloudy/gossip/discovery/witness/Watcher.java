@@ -66,13 +66,6 @@ public final class Watcher {
   private boolean isTurning;
   private boolean stopped;
 
-  /** Looks, off the event loop. */
-  @FunctionalInterface
-  public interface Eyes {
-    /** Makes a check once; {@code done} hears on the event loop whether the service was reached. */
-    void look(Sight sight, Consumer<Boolean> done);
-  }
-
   /** Probes a service, off the event loop. */
   @FunctionalInterface
   public interface Prober {
@@ -106,27 +99,9 @@ public final class Watcher {
    *
    * @param isWilling whether this node looks at all
    * @param announced returns what the nodes with accepted names announce
-   * @param tell gets the references of all services not reached, whenever they change
+   * @param tell gets the references of all services that were not reached or whose probe was
+   *     declined, whenever they change
    */
-  public Watcher(
-      Scheduler scheduler,
-      String self,
-      boolean isWilling,
-      Function<Predicate<String>, Collection<Dads.Known>> announced,
-      Eyes eyes,
-      Consumer<Set<String>> tell) {
-    this(
-        (sight, done) ->
-            eyes.look(
-                sight, reached -> done.accept(reached ? Health.State.OK : Health.State.FAILING)),
-        scheduler,
-        self,
-        isWilling,
-        announced,
-        tell);
-  }
-
-  /** Makes one whose probes may be declined; {@code tell} gets the references of those too. */
   public static Watcher of(
       Scheduler scheduler,
       String self,

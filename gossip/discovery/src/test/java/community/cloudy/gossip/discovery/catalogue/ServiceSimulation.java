@@ -96,7 +96,7 @@ class ServiceSimulation {
   }
 
   private Watcher watcherOf(Node node, Dads one) {
-    return new Watcher(
+    return Watcher.of(
         node,
         Node.nameOf(node.index()),
         true,
@@ -111,12 +111,14 @@ class ServiceSimulation {
         });
   }
 
-  private void look(Node node, Watcher.Sight sight, Consumer<Boolean> done) {
+  private void look(Node node, Watcher.Sight sight, Consumer<Health.State> done) {
     looks++;
     boolean isThere =
         community.nodes().stream()
             .anyMatch(other -> other.isUp() && other.endpoint().equals(sight.member()));
-    node.schedule(SECONDS.toNanos(isThere ? 0 : 5), () -> done.accept(isThere));
+    node.schedule(
+        SECONDS.toNanos(isThere ? 0 : 5),
+        () -> done.accept(isThere ? Health.State.OK : Health.State.FAILING));
   }
 
   private void plan(Node node) {

@@ -55,7 +55,7 @@ final class HealthMonitorIT {
       loop.execute(
           () -> {
             for (int i = 0; i < 20; i++) {
-              monitor.start("s" + i, target, PLAN);
+              monitor.start("s" + i, () -> target, PLAN, false);
             }
           });
       awaitAll(State.OK);

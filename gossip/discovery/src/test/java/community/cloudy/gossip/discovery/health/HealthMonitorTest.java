@@ -71,7 +71,7 @@ class HealthMonitorTest {
 
   private void start(String id, int port, Health health) {
     servers.put(target(port), health);
-    monitor.start(id, target(port), PLAN);
+    monitor.start(id, () -> target(port), PLAN, false);
   }
 
   @Test
@@ -131,7 +131,7 @@ class HealthMonitorTest {
     servers.put(target(80), GOOD);
     servers.put(target(81), BAD);
     AtomicReference<Target> place = new AtomicReference<>(target(80));
-    monitor.start("web", place::get, PLAN);
+    monitor.start("web", place::get, PLAN, false);
     time.pass(seconds(3));
     place.set(target(81));
     time.pass(seconds(30));
@@ -174,7 +174,7 @@ class HealthMonitorTest {
 
   @Test
   void aProbeThatThrowsProvesNothing() {
-    monitor.start("web", target(80), PLAN);
+    monitor.start("web", () -> target(80), PLAN, false);
     time.pass(seconds(2.2));
     assertThat(changes).hasSize(1);
     assertThat(changes.get(0)).startsWith("web UNKNOWN the probe itself failed");
@@ -201,9 +201,9 @@ class HealthMonitorTest {
               running.add(target(80));
               time.schedule(seconds(30), task);
             });
-    watched.start("web", target(80), PLAN);
+    watched.start("web", () -> target(80), PLAN, false);
     time.pass(seconds(10));
-    watched.start("web", target(80), PLAN);
+    watched.start("web", () -> target(80), PLAN, false);
     time.pass(seconds(300));
     assertThat(runningWithIt).hasSizeGreaterThan(5).containsOnly(0);
     assertThat(changes).containsExactly("web OK good");
@@ -251,7 +251,7 @@ class HealthMonitorTest {
         new HealthMonitor(
             time, new Random(3), this::probe, (id, health) -> self.get(0).stop(id), slowly());
     self.add(once);
-    once.start("web", target(80), PLAN);
+    once.start("web", () -> target(80), PLAN, false);
     time.pass(seconds(60));
     assertThat(probesOf(target(80))).isEqualTo(1);
   }
@@ -267,7 +267,7 @@ class HealthMonitorTest {
 
   @Test
   void pushedResultsPassTheSameThresholds() {
-    monitor.start("sync", target(80), PUSHED);
+    monitor.start("sync", () -> target(80), PUSHED, false);
     monitor.push("sync", GOOD);
     monitor.push("sync", BAD);
     monitor.push("sync", BAD);
@@ -279,7 +279,7 @@ class HealthMonitorTest {
 
   @Test
   void aModuleThatFallsSilentLeavesNothingGreen() {
-    monitor.start("sync", target(80), PUSHED);
+    monitor.start("sync", () -> target(80), PUSHED, false);
     monitor.push("sync", GOOD);
     time.pass(seconds(29));
     monitor.push("sync", GOOD);
@@ -336,7 +336,7 @@ class HealthMonitorTest {
 
   @Test
   void silenceDoesNotEndAReportedFailure() {
-    monitor.start("sync", target(80), PUSHED);
+    monitor.start("sync", () -> target(80), PUSHED, false);
     List.of(BAD, BAD, BAD).forEach(it -> monitor.push("sync", it));
 
     time.pass(seconds(300));
