@@ -13,12 +13,9 @@ public interface ChannelLink {
   /**
    * Gossips {@code message}, instead of an older one about {@code subject}.
    *
-   * @throws SerfException if it is longer than {@link #largest}
+   * @throws SerfException if it is too long to be gossiped
    */
   void broadcast(Bytes subject, Bytes message);
-
-  /** Returns the largest message that can be gossiped, in bytes. */
-  int largest();
 
   /**
    * Asks {@code to} by stream; {@code done} gets the answer, later, or nothing if there was none in

@@ -56,37 +56,6 @@ public record SerfConfig(
     networks = List.copyOf(networks);
   }
 
-  /** Creates one that encrypts everything, and refuses the rest, if there are keys. */
-  public SerfConfig(
-      String nodeName,
-      String bind,
-      Optional<String> advertise,
-      Profile profile,
-      Map<String, String> tags,
-      List<Bytes> keys,
-      String label,
-      boolean compression,
-      List<String> join,
-      Optional<Path> snapshot,
-      Optional<Path> keyringFile) {
-    this(
-        nodeName,
-        bind,
-        advertise,
-        profile,
-        tags,
-        keys,
-        label,
-        compression,
-        join,
-        snapshot,
-        keyringFile,
-        true,
-        true,
-        List.of(),
-        DAY);
-  }
-
   /** Returns a configuration with every default. */
   public static SerfConfig named(String nodeName, String bind) {
     return new SerfConfig(

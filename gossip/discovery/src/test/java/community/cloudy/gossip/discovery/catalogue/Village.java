@@ -119,11 +119,6 @@ final class Village {
     }
 
     @Override
-    public int largest() {
-      return 1300;
-    }
-
-    @Override
     public void request(Endpoint to, Bytes request, Consumer<Optional<Bytes>> done) {
       House other = houses.stream().filter(h -> h.endpoint.equals(to)).findFirst().orElseThrow();
       time.schedule(

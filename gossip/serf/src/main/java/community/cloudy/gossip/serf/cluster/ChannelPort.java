@@ -93,8 +93,7 @@ final class ChannelPort implements ChannelLink {
     news.replace(subject, framed(PACKET_HEAD, message).array(), null);
   }
 
-  @Override
-  public int largest() {
+  private int largest() {
     return swim().largestBroadcast() - PACKET_HEAD.length;
   }
 

@@ -20,9 +20,4 @@ public record JoinOutcome(int reached, int own, List<String> failures, boolean i
   public JoinOutcome(int reached, int own, List<String> failures) {
     this(reached, own, failures, false);
   }
-
-  /** Makes one in which no address was the node's own. */
-  public JoinOutcome(int reached, List<String> failures) {
-    this(reached, 0, failures);
-  }
 }

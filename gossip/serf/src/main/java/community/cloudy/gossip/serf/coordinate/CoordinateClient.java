@@ -46,11 +46,6 @@ public final class CoordinateClient {
     return own;
   }
 
-  /** Estimates the round trip to {@code other} in nanoseconds; it must be compatible. */
-  public long distanceTo(Coordinate other) {
-    return own.distanceNanos(other);
-  }
-
   /** Returns how often the own coordinate became insane and started again from the origin. */
   public long resets() {
     return resets;

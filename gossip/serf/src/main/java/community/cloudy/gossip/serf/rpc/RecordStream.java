@@ -20,10 +20,6 @@ final class RecordStream {
     this.seq = seq;
   }
 
-  long seq() {
-    return seq;
-  }
-
   /** Sends {@code body}, unless too many records wait. */
   void offer(byte[] body) {
     if (waiting < MOST) {

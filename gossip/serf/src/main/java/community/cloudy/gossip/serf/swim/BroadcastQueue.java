@@ -97,11 +97,6 @@ public final class BroadcastQueue {
     return used;
   }
 
-  /** Takes messages for a packet that counts. */
-  public int take(int overhead, int limit, List<byte[]> packet) {
-    return take(true, overhead, limit, packet);
-  }
-
   private int enough() {
     int known = members.getAsInt();
     return Math.max(transmitLimit(retransmitMult, known), Math.min(known - 1, TOLD_EACH));

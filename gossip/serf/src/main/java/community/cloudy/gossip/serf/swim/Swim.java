@@ -58,31 +58,7 @@ public final class Swim {
       Scheduler scheduler,
       RandomGenerator random,
       Counters counters,
-      Networks networks) {
-    /** Makes the parts of a node that hears everybody. */
-    public Parts(
-        SwimConfig config,
-        Bytes name,
-        Endpoint endpoint,
-        PacketCodec packets,
-        StreamCodec streams,
-        Transport transport,
-        Scheduler scheduler,
-        RandomGenerator random,
-        Counters counters) {
-      this(
-          config,
-          name,
-          endpoint,
-          packets,
-          streams,
-          transport,
-          scheduler,
-          random,
-          counters,
-          Networks.ALL);
-    }
-  }
+      Networks networks) {}
 
   /** Creates a node that knows nobody; {@link #start} makes it live. */
   public Swim(Parts parts, SwimDelegate delegate) {

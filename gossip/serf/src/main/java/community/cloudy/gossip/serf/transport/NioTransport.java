@@ -118,12 +118,7 @@ public final class NioTransport implements Transport, AutoCloseable {
 
   @Override
   public void request(Endpoint to, byte[] request, long timeoutNanos, ReplyHandler handler) {
-    dial(new OutboundStream.Dial(to, Bytes.wrap(request), true, timeoutNanos, handler));
-  }
-
-  @Override
-  public void sendStream(Endpoint to, byte[] message, long timeoutNanos) {
-    dial(new OutboundStream.Dial(to, Bytes.wrap(message), false, timeoutNanos, Ignored.HANDLER));
+    dial(new OutboundStream.Dial(to, Bytes.wrap(request), timeoutNanos, handler));
   }
 
   /**
@@ -219,16 +214,5 @@ public final class NioTransport implements Transport, AutoCloseable {
     for (OutboundStream stream : List.copyOf(dialled)) {
       stream.fail(Metrics.Count.STREAMS_FAILED, "this node is closing");
     }
-  }
-
-  /** Does nothing with the outcome: failures are counted where they happen. */
-  private enum Ignored implements ReplyHandler {
-    HANDLER;
-
-    @Override
-    public void reply(byte[] message) {}
-
-    @Override
-    public void failed(String reason) {}
   }
 }

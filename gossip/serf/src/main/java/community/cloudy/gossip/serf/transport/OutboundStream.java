@@ -8,14 +8,13 @@ import java.nio.channels.SocketChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
-/** One dialled connection: a message out, at most one reply back (WIRE.md: Transport). */
+/** One dialled connection: a message out, one reply back (WIRE.md: Transport). */
 final class OutboundStream implements EventLoop.Ready {
   private final StreamResources shared;
   private final SocketChannel channel;
   private final MessageWriter writer;
-  private final @Nullable MessageReader reader;
+  private final MessageReader reader;
   private final Transport.ReplyHandler handler;
   private final Consumer<OutboundStream> onClose;
   private final Scheduler.Timer deadline;
@@ -29,17 +28,12 @@ final class OutboundStream implements EventLoop.Ready {
     this.onClose = onClose;
     handler = dial.handler();
     writer = new MessageWriter(shared, dial.message().array());
-    reader = dial.wantsReply() ? new MessageReader(shared) : null;
+    reader = new MessageReader(shared);
     deadline = shared.loop().schedule(dial.timeoutNanos(), this::timedOut);
   }
 
   /** What to send, and who wants to know what came of it. */
-  record Dial(
-      Endpoint to,
-      Bytes message,
-      boolean wantsReply,
-      long timeoutNanos,
-      Transport.ReplyHandler handler) {}
+  record Dial(Endpoint to, Bytes message, long timeoutNanos, Transport.ReplyHandler handler) {}
 
   /**
    * Starts connecting. Nothing is called back before this returns.
@@ -77,7 +71,7 @@ final class OutboundStream implements EventLoop.Ready {
         key.interestOps(SelectionKey.OP_WRITE);
       } else if (key.isWritable()) {
         write(key);
-      } else if (reader != null) {
+      } else {
         reader.read(channel).ifPresent(this::done);
       }
     } catch (IOException e) {
@@ -108,18 +102,15 @@ final class OutboundStream implements EventLoop.Ready {
     if (!writer.write(channel)) {
       return;
     }
-    if (reader == null) {
-      done(new byte[0]);
-    } else {
-      key.interestOps(SelectionKey.OP_READ);
-      if (channel.getLocalAddress() instanceof InetSocketAddress local) {
-        handler.connected(Bytes.wrap(local.getAddress().getAddress()));
-      }
+
+    key.interestOps(SelectionKey.OP_READ);
+    if (channel.getLocalAddress() instanceof InetSocketAddress local) {
+      handler.connected(Bytes.wrap(local.getAddress().getAddress()));
     }
   }
 
   private void timedOut() {
-    boolean stalled = channel.isConnected() && reader != null && reader.isEmpty();
+    boolean stalled = channel.isConnected() && reader.isEmpty();
     fail(
         Metrics.Count.STREAMS_TIMED_OUT,
         "no answer in time",
@@ -140,9 +131,7 @@ final class OutboundStream implements EventLoop.Ready {
     closed = true;
     deadline.cancel();
     writer.release();
-    if (reader != null) {
-      reader.release();
-    }
+    reader.release();
     try {
       channel.close();
     } catch (IOException e) {

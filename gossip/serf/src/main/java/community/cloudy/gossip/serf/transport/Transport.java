@@ -18,9 +18,6 @@ public interface Transport {
    */
   void request(Endpoint to, byte[] request, long timeoutNanos, ReplyHandler handler);
 
-  /** Connects, writes {@code message} and closes; failures are only counted. */
-  void sendStream(Endpoint to, byte[] message, long timeoutNanos);
-
   /** Receives the outcome of {@link Transport#request}. */
   interface ReplyHandler {
     /** Tells the local address of the connection before the reply, if the transport has one. */

@@ -44,11 +44,6 @@ public final class PacketCodec {
     return this;
   }
 
-  /** Tells whether the datagram takes no more parts, 127 being most. */
-  public boolean isFull() {
-    return encoder.isFull();
-  }
-
   /** Adds a message, its type byte first; the bytes must stay as they are until the end. */
   public PacketCodec add(byte[] data, int offset, int length) {
     encoder.add(data, offset, length);

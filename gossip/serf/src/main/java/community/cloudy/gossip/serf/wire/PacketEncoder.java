@@ -32,10 +32,6 @@ final class PacketEncoder {
     count = 0;
   }
 
-  boolean isFull() {
-    return count == Limits.COMPOUND_PARTS;
-  }
-
   void add(byte[] data, int offset, int length) {
     Check.range("part length", length, 1, 0xffff);
     parts[count] = data;

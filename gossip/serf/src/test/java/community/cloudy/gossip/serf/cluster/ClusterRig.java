@@ -3,6 +3,7 @@ package community.cloudy.gossip.serf.cluster;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import community.cloudy.gossip.serf.Networks;
 import community.cloudy.gossip.serf.Profile;
 import community.cloudy.gossip.serf.SerfEvent;
 import community.cloudy.gossip.serf.simulation.VirtualTime;
@@ -76,7 +77,8 @@ final class ClusterRig {
             transport,
             time,
             new Random(1),
-            new Counters());
+            new Counters(),
+            Networks.ALL);
     cluster =
         new Cluster(
             config,

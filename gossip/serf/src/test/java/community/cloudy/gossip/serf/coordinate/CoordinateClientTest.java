@@ -28,7 +28,7 @@ class CoordinateClientTest {
       Bytes node = Bytes.utf8(step.get("node").asText());
       assertThat(serf.update(node, other, step.get("rtt_nanos").asLong())).isTrue();
       assertThat(serf.coordinate()).isEqualTo(parse(step.get("after")));
-      assertThat(serf.distanceTo(other))
+      assertThat(serf.coordinate().distanceNanos(other))
           .isEqualTo(step.get("distance_to_other_after_nanos").asLong());
     }
   }
@@ -66,7 +66,7 @@ class CoordinateClientTest {
     client.update(PEER, there, 1_000_000);
     fresh.update(PEER, there, 900_000_000);
     assertThat(client.coordinate().vector()[0]).isNotEqualTo(before.vector()[0]);
-    assertThat(client.distanceTo(there)).isLessThan(before.distanceNanos(there));
+    assertThat(client.coordinate().distanceNanos(there)).isLessThan(before.distanceNanos(there));
   }
 
   @Test

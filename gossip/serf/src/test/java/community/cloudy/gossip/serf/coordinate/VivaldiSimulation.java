@@ -90,7 +90,8 @@ class VivaldiSimulation {
     for (int i = 0; i < network.clients.length; i++) {
       for (int j = i + 1; j < network.clients.length; j++) {
         double actual = network.truth[i][j];
-        double estimate = network.clients[i].distanceTo(network.clients[j].coordinate());
+        double estimate =
+            network.clients[i].coordinate().distanceNanos(network.clients[j].coordinate());
         double error = Math.abs(estimate - actual) / actual;
         worst = Math.max(worst, error);
         sum += error;

@@ -143,11 +143,6 @@ public final class Network {
         }
         return total;
       }
-
-      @Override
-      public void sendStream(Endpoint to, byte[] message, long timeout) {
-        throw new UnsupportedOperationException();
-      }
     };
   }
 }

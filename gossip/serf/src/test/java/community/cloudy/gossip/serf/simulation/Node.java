@@ -2,6 +2,7 @@ package community.cloudy.gossip.serf.simulation;
 
 import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.MemberStatus;
+import community.cloudy.gossip.serf.Networks;
 import community.cloudy.gossip.serf.SerfEvent;
 import community.cloudy.gossip.serf.cluster.Clocks;
 import community.cloudy.gossip.serf.cluster.Cluster;
@@ -78,7 +79,8 @@ public final class Node implements Scheduler {
             network.transportOf(this),
             this,
             random,
-            new Counters());
+            new Counters(),
+            Networks.ALL);
     return new Cluster(
         ClusterConfig.defaults(config.probeInterval()),
         parts,

@@ -2,6 +2,7 @@ package community.cloudy.gossip.serf.swim;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import community.cloudy.gossip.serf.Networks;
 import community.cloudy.gossip.serf.Profile;
 import community.cloudy.gossip.serf.simulation.VirtualTime;
 import community.cloudy.gossip.serf.swim.Counters.Counter;
@@ -56,7 +57,8 @@ final class Rig {
                 transport,
                 time,
                 new Random(1),
-                counters),
+                counters,
+                Networks.ALL),
             delegate);
     swim.start(META);
   }

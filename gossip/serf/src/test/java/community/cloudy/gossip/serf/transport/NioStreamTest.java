@@ -254,24 +254,14 @@ class NioStreamTest {
   }
 
   @Test
-  void sendStreamDeliversWithoutAReply() throws Exception {
-    try (Peer a = Peer.on("127.0.0.1");
-        Peer b = Peer.on("127.0.0.1")) {
-      b.silent = true;
-      byte[] message = LengthFramer.message(3 * MIB, 6);
-      a.loop.execute(() -> a.transport.sendStream(b.endpoint(), message, Peer.TIMEOUT));
-      assertThat(b.requests.take()).isEqualTo(message);
-    }
-  }
-
-  @Test
   void aRefusedConnectionFailsOnce() throws Exception {
     Endpoint nobody = new Endpoint(Bytes.wrap(LOOPBACK.getAddress()), Ports.free());
     try (Peer a = Peer.on("127.0.0.1")) {
       assertThatThrownBy(a.request(nobody, LengthFramer.message(9, 9), Peer.TIMEOUT)::get)
           .hasMessageContaining("refused")
           .hasMessageNotContaining(nobody.toString());
-      a.loop.execute(() -> a.transport.sendStream(nobody, LengthFramer.message(9, 9), SHORT));
+      assertThatThrownBy(a.request(nobody, LengthFramer.message(9, 9), SHORT)::get)
+          .hasMessageContaining("refused");
       CompletableFuture<Void> later = new CompletableFuture<>();
       a.loop.schedule(2 * SHORT, () -> later.complete(null));
       later.join();

@@ -59,9 +59,4 @@ public final class RecordingTransport implements Transport {
   public void request(Endpoint to, byte[] request, long timeoutNanos, ReplyHandler handler) {
     requests.add(new Request(to, Bytes.wrap(request), timeoutNanos, handler));
   }
-
-  @Override
-  public void sendStream(Endpoint to, byte[] message, long timeoutNanos) {
-    throw new AssertionError("nothing is sent by stream without a reply");
-  }
 }

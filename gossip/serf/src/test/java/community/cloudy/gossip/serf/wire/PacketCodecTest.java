@@ -22,7 +22,6 @@ class PacketCodecTest {
   void compoundCostsTwoBytesAndTwoAPart() throws WireException {
     byte[] nack = new Nack(9).encode();
     Slice datagram = codec.encode(Collections.nCopies(127, nack), false);
-    assertThat(codec.isFull()).isTrue();
     assertThat(datagram.length()).isEqualTo(127 * (nack.length + 2) + 2);
     codec.decode(datagram.array(), datagram.length(), recorder);
     assertThat(recorder.messages).hasSize(127);
