@@ -29,7 +29,7 @@ public enum Refusal {
   /** The account may not be used any more, or not yet. */
   DISABLED(
       Message.of("account-disabled").toString(),
-      "Ask who runs the directory.",
+      Message.of("ldap-ask-admin").toString(),
       "data (533|701)\\b|inactivated|disabled|(account|principal) (is|has) expired"),
   /** The password is too old. */
   EXPIRED(

@@ -192,7 +192,7 @@ final class Archive implements Opened {
     }
     return Sha256.end(digest).equals(part.sha256())
         ? unfit.map(reason -> new Fault(true, part.name() + ": " + reason))
-        : Optional.of(new Fault(false, part.name() + " is not what was saved"));
+        : Optional.of(new Fault(false, Message.of("entry-changed", part.name()).toString()));
   }
 
   /** Returns why a part must not be unpacked: damage, or not, if it was saved like that. */
@@ -364,7 +364,7 @@ final class Archive implements Opened {
   InputStream read(Manifest.Part part) throws IOException {
     ZipEntry entry = zip.getEntry(part.name());
     if (entry == null) {
-      throw new IOException("it is not there");
+      throw new IOException(Message.of("io-absent").toString());
     }
     return new Exactly(zip.getInputStream(entry), part.size());
   }
@@ -406,7 +406,7 @@ final class Archive implements Opened {
       int read = in.read(buffer, from, length);
       left -= Math.max(0, read);
       if (left < 0 || (read < 0 && left > 0)) {
-        throw new IOException("it does not have the length it should");
+        throw new IOException(Message.of("entry-wrong-length", "it").toString());
       }
       return read;
     }

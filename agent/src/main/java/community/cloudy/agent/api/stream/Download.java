@@ -98,7 +98,7 @@ public final class Download implements Answer, StreamSource {
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        throw new IOException("it was called off", e);
+        throw new IOException(Message.of("io-cancelled").toString(), e);
       }
       begun.complete(Download.this);
       wake.run();

@@ -301,7 +301,7 @@ final class Live implements Run {
                   ? Message.of("no-picture-decoded-yet", trouble())
                   : Message.of("nothing-has-come", trouble()))
               .toString();
-      case SILENT -> "nothing for %d s; %s".formatted(pulse.since().toSeconds(), trouble());
+      case SILENT -> Message.of("nothing-for", pulse.since().toSeconds(), trouble()).toString();
       case WAITING, ENDED -> reason;
     };
   }

@@ -1,5 +1,6 @@
 package community.cloudy.gossip.discovery.legacy;
 
+import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.Text;
 import java.util.function.IntUnaryOperator;
 import java.util.regex.Pattern;
@@ -41,8 +42,7 @@ public record LegacyService(
       throw new IllegalArgumentException("type must have 1 to " + MAX_TYPE + " characters");
     }
     if (type.codePoints().anyMatch(Text::isUnsafe)) {
-      throw new IllegalArgumentException(
-          "type must not hold control or formatting characters, nor < or >");
+      throw new IllegalArgumentException(Message.of("field-not-plain", "type").toString());
     }
     if (!HOST.matcher(host).matches()) {
       throw new IllegalArgumentException("host is not a host name");

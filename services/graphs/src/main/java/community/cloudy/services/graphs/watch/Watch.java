@@ -341,8 +341,8 @@ public final class Watch {
       String why =
           e instanceof ServiceException
               ? String.valueOf(e.getMessage())
-              : "Could not read %s: %s. What was read before stays; it is tried again."
-                  .formatted(reading.source.text(), reason((IOException) e));
+              : Message.of("not-read-again", reading.source.text(), reason((IOException) e))
+                  .toString();
       problem = Optional.of(why);
       reading.input.failed(
           e instanceof ServiceException
