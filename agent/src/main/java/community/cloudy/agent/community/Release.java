@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /**
  * Which Cloudy a node runs. Members tell it by the tag {@value #TAG}, such as {@code
- * 2026.12.25.2224}: the time of its last commit. The first two releases tell none.
+ * 2026.12.25.2224}: the time of its last commit.
  */
 public record Release(String node, String version) {
   /** The tag's key. */

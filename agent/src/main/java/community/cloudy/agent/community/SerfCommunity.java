@@ -228,10 +228,10 @@ public final class SerfCommunity implements Community {
     tags.putAll(gossip.tags());
     tags.putAll(Discovery.initialTags());
     if (!Discovery.leavesRoom(tags)) {
-      tags.remove(Dads.SYNC_TAG); // Others then treat this node as an older release.
+      tags.remove(Dads.SYNC_TAG); // The owner's own tags come first.
     }
     if (!Serf.fit(tags)) {
-      tags.remove(Release.TAG); // The owner's own tags come first.
+      tags.remove(Release.TAG);
     }
     return tags;
   }

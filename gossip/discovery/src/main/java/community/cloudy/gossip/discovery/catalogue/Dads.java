@@ -38,12 +38,10 @@ public final class Dads {
   /** The key of the tag that members of this protocol have. */
   public static final String TAG = Tag.KEY;
 
-  /**
-   * The tag in which members tell their version. Who has none refuses records with later fields.
-   */
+  /** The tag in which members tell their version. */
   public static final String RELEASE_TAG = "cloudy-release";
 
-  /** The tag of members that read bundles and answer lookups. */
+  /** Nodes of the last release bundle, and send lookups, only for members that have this tag. */
   public static final String SYNC_TAG = "cloudy-sync";
 
   /** The tag in which an owner names the node's zone. */
@@ -67,7 +65,6 @@ public final class Dads {
   private final AntiEntropy antiEntropy;
   private final Laggards laggards;
   private final Map<String, Member> members = new HashMap<>();
-  private final PeerVersions versions = new PeerVersions();
   private final Retention retention;
   private final RemoteLookup lookup;
   private final NodeKey ownKey;
@@ -220,9 +217,6 @@ public final class Dads {
       return;
     }
     scheduler.schedule(HOUSEKEEPING, this::housekeeping);
-    if (versions.allReadBundles()) {
-      own.setBundling(true);
-    }
     own.refresh();
     if (retention.replanIfDue()) {
       lookup.deliver(ownKey, own.offers());
@@ -264,9 +258,6 @@ public final class Dads {
 
   /** Hears that a member is there, has changed or is gone. */
   public void member(Member member, boolean reaped) {
-    if (!self.equals(member.name())) {
-      versions.heard(member, reaped, own);
-    }
     if (reaped && !self.equals(member.name())) {
       members.remove(member.name());
       laggards.forget(member.name());

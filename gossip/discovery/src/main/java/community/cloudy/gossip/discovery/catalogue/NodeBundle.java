@@ -21,7 +21,10 @@ final class NodeBundle {
   /** The record's id and type. */
   static final String ID = "cloudy-node";
 
-  /** What a release that cannot unpack the record reads in it. */
+  /** The ids that no part may have. */
+  static final Set<String> NO_PARTS = Set.of(ID, Statements.ID, Statements.KEYS);
+
+  /** The record's own offer, by which readers know a bundle. */
   static final Offer ENVELOPE =
       new Offer(
           ID,
@@ -63,7 +66,7 @@ final class NodeBundle {
       return false;
     }
     try {
-      Set<String> ids = new HashSet<>(Set.of(ID, Statements.ID, Statements.KEYS));
+      Set<String> ids = new HashSet<>(NO_PARTS);
       for (Part part : read(record.encoded())) {
         if (!ids.add(part.id())
             || SignedAnnouncement.read(part.encoded()).announcement().isWithdrawn()) {

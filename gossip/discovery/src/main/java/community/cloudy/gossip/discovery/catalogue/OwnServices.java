@@ -10,7 +10,6 @@ import community.cloudy.gossip.discovery.catalogue.Catalogue.Entry;
 import community.cloudy.gossip.discovery.catalogue.Catalogue.Owner;
 import community.cloudy.gossip.discovery.catalogue.SignedAnnouncement.Signer;
 import community.cloudy.gossip.serf.transport.Scheduler;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -41,8 +40,6 @@ final class OwnServices {
   private final Map<String, Long> denied = new HashMap<>();
   private long newest;
   private long denials;
-  private boolean lean;
-  private boolean bundling;
 
   /** The offers that travel in the node's bundle instead of records of their own. */
   private final SortedMap<String, Offer> bundled = new TreeMap<>();
@@ -98,7 +95,9 @@ final class OwnServices {
     }
     check(id, offer);
     if (id.equals(NodeBundle.ID)) {
-      setBundling(false);
+      // A service has taken the bundle's id, so each part needs a record of its own.
+      bundled.forEach((part, its) -> say(part, Optional.of(its)));
+      bundled.clear();
     }
     place(id, offer);
     offers.put(id, offer);
@@ -125,7 +124,7 @@ final class OwnServices {
   /** Announces an offer in the bundle if it belongs and fits there, or else on its own. */
   private void place(String id, Offer offer) {
     boolean wasBundled = bundled.remove(id) != null;
-    if (bundling && bundle(id, offer)) {
+    if (bundle(id, offer)) {
       sayBundle();
       return;
     }
@@ -136,7 +135,9 @@ final class OwnServices {
   }
 
   private boolean bundle(String id, Offer offer) {
-    if (!Bookkeeping.isBundled(offer) || id.equals(Statements.ID) || id.equals(Statements.KEYS)) {
+    if (!Bookkeeping.isBundled(offer)
+        || NodeBundle.NO_PARTS.contains(id)
+        || offers.containsKey(NodeBundle.ID)) {
       return false;
     }
     bundled.put(id, offer);
@@ -166,57 +167,20 @@ final class OwnServices {
     publish.accept(SignedAnnouncement.sign(envelope, NodeBundle.pack(envelope, bundled), signer));
   }
 
-  /** Goes on in the form that the stored catalogue shows, and drops a bundle that stays empty. */
+  /** Drops a stored bundle that stays empty. */
   void resume() {
     Entry stored = catalogue.find(key, NodeBundle.ID);
     if (stored != null && stored.isBundle() && bundled.isEmpty()) {
-      bundling = true;
-      superseded.put(NodeBundle.ID, scheduler.nanoTime());
-    }
-  }
-
-  /** Bundles the bookkeeping from now on, or announces each part on its own for older releases. */
-  void setBundling(boolean wanted) {
-    if (bundling == wanted || offers.containsKey(NodeBundle.ID)) {
-      return;
-    }
-    bundling = wanted;
-    if (wanted) {
-      offers.forEach(this::bundle);
-      if (!bundled.isEmpty()) {
-        sayBundle();
-      }
-    } else if (!bundled.isEmpty()) {
-      bundled.forEach((id, offer) -> say(id, Optional.of(offer)));
-      bundled.clear();
       superseded.put(NodeBundle.ID, scheduler.nanoTime());
     }
   }
 
   private void say(String id, Optional<Offer> offer) {
     long sequence = Math.max(sequences.getAsLong(), newest + 1);
-    SignedAnnouncement record =
-        SignedAnnouncement.sign(announcement(id, offer.map(this::readable), sequence), signer);
+    SignedAnnouncement record = SignedAnnouncement.sign(announcement(id, offer, sequence), signer);
     newest = sequence;
     superseded.remove(id);
     publish.accept(record);
-  }
-
-  private Offer readable(Offer offer) {
-    return lean ? offer.withFields(Collections.emptySortedMap()) : offer;
-  }
-
-  /** Leaves later fields out from now on, or no longer; what has some is said again. */
-  void setLean(boolean wanted) {
-    if (lean != wanted) {
-      lean = wanted;
-      offers.forEach(
-          (id, offer) -> {
-            if (!offer.fields().isEmpty() && !bundled.containsKey(id)) {
-              say(id, Optional.of(offer));
-            }
-          });
-    }
   }
 
   private Announcement announcement(String id, Optional<Offer> offer, long sequence) {

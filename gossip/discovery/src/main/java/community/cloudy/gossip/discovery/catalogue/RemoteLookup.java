@@ -79,14 +79,14 @@ public final class RemoteLookup {
     return isMissing && fetching.size() < MOST_LOOKUPS ? fetch(name) : done();
   }
 
-  /** Asks a member for its own records. Every release answers a request by key. */
+  /** Asks a member for its own records. */
   CompletableFuture<Void> fetch(String name) {
     Member member = members.get(name);
     Optional<NodeKey> key = pins.owner(name);
     if (fetching.containsKey(name)
         || member == null
         || member.status() != MemberStatus.ALIVE
-        || !member.tags().containsKey(key.isPresent() ? Dads.TAG : Dads.SYNC_TAG)) {
+        || !member.tags().containsKey(Dads.TAG)) {
       return fetching.getOrDefault(name, done());
     }
     ExchangeMessage request =
@@ -108,8 +108,7 @@ public final class RemoteLookup {
     Queue<Member> left = new ArrayDeque<>(representatives());
     Set<String> found = new HashSet<>();
     withGaps.remove(search);
-    if (left.size() == MOST_ASKED
-        || retention.distant().anyMatch(it -> !it.tags().containsKey(Dads.SYNC_TAG))) {
+    if (left.size() == MOST_ASKED) {
       withGaps.add(search);
     }
     // Searches that overlap share the node's outbound connections.
@@ -151,7 +150,6 @@ public final class RemoteLookup {
     Map<String, List<Member>> zones =
         retention
             .distant()
-            .filter(member -> member.tags().containsKey(Dads.SYNC_TAG))
             .collect(
                 Collectors.groupingBy(
                     Proximity::zone, TreeMap::new, Collectors.toCollection(ArrayList::new)));
@@ -225,7 +223,7 @@ public final class RemoteLookup {
         (id, offer) ->
             Bookkeeping.addressee(offer)
                 .map(members::get)
-                .filter(member -> member.tags().containsKey(Dads.SYNC_TAG))
+                .filter(member -> member.tags().containsKey(Dads.TAG))
                 .ifPresent(
                     member ->
                         link.request(

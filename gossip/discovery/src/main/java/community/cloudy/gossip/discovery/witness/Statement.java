@@ -19,8 +19,7 @@ import java.util.stream.Collectors;
 
 /**
  * What a witness says: the services that it does not reach, or declines to probe. It is an
- * announcement like any other, there only while there is something to say, so nodes that know
- * nothing of witnesses keep it and pass it on.
+ * announcement like any other, there only while there is something to say.
  */
 public final class Statement {
   /** Services that one names at most. */
@@ -40,10 +39,7 @@ public final class Statement {
         Bytes.wrap(ByteBuffer.allocate(owner.length + name.length).put(owner).put(name).array()));
   }
 
-  /**
-   * Returns the reference that says that a service was not probed. Older releases find no service
-   * for it.
-   */
+  /** Returns the reference that says that a service was not probed. */
   static String declined(String reference) {
     return hashed(Bytes.utf8(reference));
   }

@@ -2,11 +2,10 @@ package community.cloudy.gossip.discovery.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import community.cloudy.gossip.discovery.Announcement.Offer;
 import community.cloudy.gossip.discovery.DiscoveryEvent;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.catalogue.Village.House;
-import community.cloudy.gossip.serf.Member;
-import community.cloudy.gossip.serf.MemberStatus;
 import community.cloudy.gossip.serf.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,8 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class DadsTest {
@@ -59,33 +56,13 @@ class DadsTest {
   }
 
   @Test
-  void aLaterFieldIsLeftOutWhileANodeOfTheFirstReleasesIsAMember() {
+  void anExtensionFieldReachesOtherNodes() {
     House attic = village.add("attic");
     House barn = village.add("barn");
-    Member now = barn.asMember(MemberStatus.ALIVE);
-    Function<MemberStatus, Member> old =
-        status ->
-            new Member(
-                "old",
-                now.endpoint(),
-                new TreeMap<>(Map.of(Dads.TAG, "1.0.0")),
-                status,
-                now.versions());
-    Supplier<Map<Integer, String>> heard =
-        () -> {
-          village.passSeconds(1);
-          return barn.dads.known().iterator().next().announcement().offer().orElseThrow().fields();
-        };
-    attic.dads.announce(
-        "web", TestNode.offer("Garden").withFields(new TreeMap<>(Map.of(7, "by bus"))));
-    assertThat(heard.get()).containsExactly(Map.entry(7, "by bus"));
-
-    attic.dads.member(old.apply(MemberStatus.ALIVE), false);
-    assertThat(heard.get()).isEmpty();
-    attic.dads.member(old.apply(MemberStatus.FAILED), false);
-    assertThat(heard.get()).isEmpty();
-    attic.dads.member(old.apply(MemberStatus.FAILED), true);
-    assertThat(heard.get()).containsExactly(Map.entry(7, "by bus"));
+    Offer offer = TestNode.offer("Garden").withFields(new TreeMap<>(Map.of(7, "by bus")));
+    attic.dads.announce("web", offer);
+    village.passSeconds(1);
+    assertThat(barn.offerOf("attic", "web").fields()).containsExactly(Map.entry(7, "by bus"));
   }
 
   @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import community.cloudy.gossip.discovery.Announcement;
 import community.cloudy.gossip.discovery.Announcement.Offer;
 import community.cloudy.gossip.discovery.catalogue.Village.House;
-import community.cloudy.gossip.serf.MemberStatus;
 import community.cloudy.gossip.serf.wire.Bytes;
 import java.util.List;
 import java.util.Map;
@@ -60,17 +59,27 @@ final class NodeBundleTest {
   }
 
   @Test
-  void anOlderReleaseGetsARecordForEachUntilItIsUpgraded() {
-    barn.tags.remove(Dads.SYNC_TAG);
-    attic.hearOf(barn, MemberStatus.ALIVE);
+  void aServiceWithTheBundlesIdGivesEachPartItsOwnRecord() {
+    attic.dads.announce("cloudy-node", TestNode.offer("Garden"));
+    attic.dads.announce("tally", TestNode.offer("tally", Map.of("pages", "no", "month", "1")));
     passWithoutGap();
-    assertThat(records(barn)).containsExactly("tally", "watch");
-    assertThat(barn.metric("services")).isZero();
+    assertThat(records(barn)).containsExactly("cloudy-node", "tally", "watch");
+    assertThat(barn.offerOf("attic", "cloudy-node")).isEqualTo(TestNode.offer("Garden"));
+  }
 
-    barn.tags.put(Dads.SYNC_TAG, "2");
-    attic.hearOf(barn, MemberStatus.ALIVE);
-    passWithoutGap();
-    assertThat(records(barn)).containsExactly("cloudy-node");
+  @Test
+  void storedRecordsOfTheirOwnGiveWayToTheBundle() {
+    House shed = village.add("shed");
+    Bytes stored = shed.identity.signed("tally", 1, TALLY).encoded();
+    for (House house : List.of(shed, barn)) {
+      house.dads.restore(new Dads.Stored(stored, 1000));
+    }
+    shed.dads.announce("tally", TALLY);
+    for (int second = 0; second < 40; second++) {
+      assertThat(barn.services()).containsOnlyOnce("shed/tally");
+      village.passSeconds(1);
+    }
+    assertThat(records(barn)).containsExactly("cloudy-node", "cloudy-node");
   }
 
   @Test

@@ -47,8 +47,7 @@ final class Village {
     final Endpoint endpoint;
     final List<DiscoveryEvent> events = new ArrayList<>();
     Channel channel;
-    final Map<String, String> tags =
-        new TreeMap<>(Map.of(Dads.RELEASE_TAG, "1.0", Dads.SYNC_TAG, "2"));
+    final Map<String, String> tags = new TreeMap<>();
 
     /** Whether it only answers, and so knows only its own services. */
     boolean isPassive;
