@@ -49,11 +49,6 @@ final class InviteCommand implements Runnable {
                 + " --invitation %s%n%nIf that box is already set up, enter the code in its"
                 + " dashboard, or use cloudy join.%n",
             Printable.of(made.path("expires").asText()), Printable.of(made.path("code").asText()));
-    if (made.path("code").asText().contains("+")) {
-      cloudy
-          .out()
-          .println("An older Cloudy reads only one address: keep the one that its box reaches.");
-    }
   }
 
   @Command(name = "list", aliases = "ls", description = "Lists the open invitations.")

@@ -38,7 +38,7 @@ final class ModuleCommand implements Runnable {
     Table table = cloudy.table(answer, "MODULE", "ID", "PHASE", "HEALTH", "EVIDENCE");
     for (JsonNode module : answer.path("modules")) {
       table.add(
-          ModuleNames.name(module),
+          module.path("name").asText(),
           module.path("id").asText(),
           module.path("phase").asText(),
           module.path("health").asText(),
@@ -89,7 +89,7 @@ final class ModuleCommand implements Runnable {
   static String summary(JsonNode state) {
     String phase = state.path("phase").asText();
     String evidence = state.path("evidence").asText();
-    String start = ModuleNames.name(state) + " is " + phase;
+    String start = state.path("name").asText() + " is " + phase;
     if (phase.equals("disabled")) {
       return start + ".";
     } else if (phase.equals("running") && state.path("health").asText().equals("failing")) {

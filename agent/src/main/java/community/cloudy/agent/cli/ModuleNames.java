@@ -1,6 +1,5 @@
 package community.cloudy.agent.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.agent.plugins.Plugins;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -19,14 +18,9 @@ record ModuleNames(Optional<Path> plugins) implements Iterable<String> {
         .get("/v1/modules")
         .path("modules")
         .valueStream()
-        .filter(module -> name(module).equals(typed))
+        .filter(module -> module.path("name").asText().equals(typed))
         .map(module -> module.path("id").asText())
         .findFirst()
         .orElse(typed);
-  }
-
-  /** Returns the name of a module in an answer; older agents tell only its id. */
-  static String name(JsonNode module) {
-    return module.path("name").asText(module.path("id").asText());
   }
 }

@@ -216,17 +216,10 @@ final class SetupCommand implements Callable<Integer> {
   }
 
   private void takeDirectory(Welcome welcome) {
-    try {
-      ldap = SetupReadings.directory(welcome.ldap(), shared);
-      ldapBase = ldapBase.or(() -> SetupInvitation.some(welcome.ldapBase()));
-      if (shared.ldap().containsKey("allow_plain")) {
-        say("The community's LDAP directory allows passwords without TLS (auth.ldap.allow_plain).");
-      }
-    } catch (CliException e) {
-      // Older releases name the servers without saying how they are protected.
-      say(
-          "The community's LDAP directory is left out; copy auth.ldap from another node. "
-              + e.getMessage());
+    ldap = SetupReadings.directory(welcome.ldap(), shared);
+    ldapBase = ldapBase.or(() -> SetupInvitation.some(welcome.ldapBase()));
+    if (shared.ldap().containsKey("allow_plain")) {
+      say("The community's LDAP directory allows passwords without TLS (auth.ldap.allow_plain).");
     }
   }
 

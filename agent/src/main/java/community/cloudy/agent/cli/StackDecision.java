@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.base.Printable;
 import community.cloudy.services.spi.cli.Questions;
-import community.cloudy.services.spi.json.Said;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -84,7 +83,7 @@ final class StackDecision {
   boolean agreed(ObjectNode body) {
     boolean hopeless = false;
     for (JsonNode refusal : plan.path("refusals")) {
-      boolean asked = code(refusal).equals("variable-needs-value");
+      boolean asked = refusal.at("/reason_said/code").asText().equals("variable-needs-value");
       hopeless |= refusal.path("exceptions").isEmpty() && !asked;
     }
     if (plan.path("allowed").asBoolean() || hopeless || !someoneIsThere(cloudy)) {
@@ -112,12 +111,5 @@ final class StackDecision {
 
   private void say(String sentence) {
     cloudy.err().println(Printable.of(sentence));
-  }
-
-  /** An older agent sends the text alone. */
-  private static String code(JsonNode refusal) {
-    return refusal.has("reason_said")
-        ? refusal.at("/reason_said/code").asText()
-        : Said.of(refusal.path("reason").asText()).map(Said::code).orElse("");
   }
 }

@@ -59,8 +59,7 @@ record StackTransfer(Cloudy cloudy) {
     } catch (IOException e) {
       throw new CliException(Cloudy.FAILED, Message.of("not-read", file, e).toString());
     }
-    // Older nodes refuse these fields.
-    ObjectNode body = takeOver ? Json.object().put("take_over", true) : Json.object();
+    ObjectNode body = Json.object().put("take_over", takeOver);
     values.forEach((field, value) -> body.withObject("/values").put(field, value));
     JsonNode job = job(target, path(stack) + "/import", body);
     StackCommand.printNotes(cloudy, job);
@@ -83,19 +82,12 @@ record StackTransfer(Cloudy cloudy) {
             .filter(it -> it.path("saved").asBoolean())
             .mapToLong(it -> Math.max(0, it.path("size").asLong()))
             .sum());
-    try {
-      for (JsonNode tenant : cloudy.client().get("/v1/hosting").path("tenants")) {
-        if (tenant.path("stacks").valueStream().anyMatch(it -> it.asText().equals(stack))) {
-          body.set("tenant", tenant.path("login"));
-        }
-      }
-      target.post(path(name) + "/import/check", body);
-    } catch (CliException e) {
-      // An older node lacks the route, and refuses only after the upload.
-      if (!e.is("not-found")) {
-        throw e;
+    for (JsonNode tenant : cloudy.client().get("/v1/hosting").path("tenants")) {
+      if (tenant.path("stacks").valueStream().anyMatch(it -> it.asText().equals(stack))) {
+        body.set("tenant", tenant.path("login"));
       }
     }
+    target.post(path(name) + "/import/check", body);
   }
 
   /** The stack is down first, so that no write is lost; after a failure it runs here again. */

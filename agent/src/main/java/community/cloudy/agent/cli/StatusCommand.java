@@ -105,7 +105,7 @@ final class StatusCommand implements Runnable {
     List<String> running = new ArrayList<>();
     for (JsonNode module : modules) {
       if (!module.path("phase").asText().equals("disabled")) {
-        running.add(ModuleNames.name(module) + " " + module.path("phase").asText());
+        running.add(module.path("name").asText() + " " + module.path("phase").asText());
       }
     }
     return running.isEmpty() ? "none" : String.join(", ", running);

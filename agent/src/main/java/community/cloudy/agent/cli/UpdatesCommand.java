@@ -58,7 +58,7 @@ final class UpdatesCommand implements Runnable {
                       "%s at neighbours: %s."
                           .formatted(it.path("newest").asText(), told(it.path("trial")))));
     } catch (CliException e) {
-      // An older agent knows nothing of it; any other trouble is told by the update.
+      // This is only advice, and the update tells of any trouble.
     }
   }
 

@@ -19,7 +19,7 @@ public record SharedSettings(Map<String, String> ldap, List<String> revokers) {
   private static final Set<String> LDAP_KEYS =
       Set.of("start_tls", "allow_plain", "user_filter", "user_dn", "group_base");
 
-  /** What older releases pass on. */
+  /** Nothing to take over. */
   public static final SharedSettings NONE = new SharedSettings(Map.of(), List.of());
 
   /** Drops the keys that are not passed on. */
