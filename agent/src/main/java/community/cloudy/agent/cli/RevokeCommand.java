@@ -141,7 +141,7 @@ final class RevokeCommand implements Runnable {
     if (without.contains(other.path("node").asText())) {
       return "NO: left out";
     } else if (follows.equals("never")) {
-      return "NO: stock Serf, an older release, or cut off already";
+      return "NO: stock Serf, or cut off already";
     } else if (!isByOwner() && !other.path("same_revokers").asBoolean()) {
       return "NOT SURE: its discovery.revokers differs";
     }

@@ -17,7 +17,7 @@ public record RevocationPlan(
     NOW,
     /** It is away, and changes when it returns. */
     ON_RETURN,
-    /** Nothing can be sealed to it: stock Serf, an older release, or cut off already. */
+    /** Nothing can be sealed to it: stock Serf, or cut off already. */
     NEVER
   }
 
