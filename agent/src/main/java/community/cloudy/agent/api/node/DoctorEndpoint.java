@@ -69,10 +69,6 @@ final class DoctorEndpoint {
     static DoctorCheck of(Finding finding, Instant checked) {
       Map<String, Message> seen = new TreeMap<>();
       finding.seen().forEach((name, text) -> seen.put(name, Message.uncoded(text)));
-      if (finding.observed().isPresent() && finding.isIssue()) {
-        // Released clients take the texts of a reported issue from here.
-        seen.putAll(Map.of("evidence", finding.evidence(), "fix", finding.fix()));
-      }
       return new DoctorCheck(
           finding.name(),
           Subjects.title(finding.name()),
