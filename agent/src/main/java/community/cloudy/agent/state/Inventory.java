@@ -56,12 +56,6 @@ public record Inventory(Path root, List<StateEntry> entries) {
     for (ServiceModule<?, ?> module : plugins.modules().values()) {
       List<StateEntry> own = new ArrayList<>(module.state());
       own.addAll(CoreState.EACH_MODULE);
-      // Plug-ins of earlier releases declare nothing else.
-      for (String path : module.leftOut()) {
-        if (own.stream().noneMatch(it -> it.path().equals(path) && !it.saved())) {
-          own.add(StateEntry.data(path));
-        }
-      }
       own.forEach(it -> all.add(it.in("services/" + module.descriptor().id())));
     }
     return new Inventory(root.toAbsolutePath(), List.copyOf(all));

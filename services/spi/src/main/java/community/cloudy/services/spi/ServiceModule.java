@@ -92,14 +92,6 @@ public interface ServiceModule<C extends Record, I extends ServiceInstance<C>> {
   }
 
   /**
-   * Returns what a backup of the node leaves out of this module's folder, as paths relative to it:
-   * what is made again by itself, and data too large for it.
-   */
-  default List<String> leftOut() {
-    return state().stream().filter(it -> !it.saved()).map(StateEntry::path).toList();
-  }
-
-  /**
    * Declares the files in this module's folder, apart from {@code run} and {@code config}. The
    * module is not started while one of its decisions is damaged. An undeclared file is saved with
    * the node, and not checked.
