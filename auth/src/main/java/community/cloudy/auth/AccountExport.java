@@ -18,22 +18,13 @@ public record AccountExport(
     List<List<String>> factors,
     List<List<String>> devices,
     List<List<String>> profiles) {
-  /** Copies the lists; older releases send no profiles. */
+  /** Copies the lists. Failover terms that earlier releases stored have no profiles. */
   public AccountExport {
     users = List.copyOf(users);
     accounts = List.copyOf(accounts);
     factors = List.copyOf(factors);
     devices = List.copyOf(devices);
     profiles = List.copyOf(Objects.requireNonNullElse(profiles, List.of()));
-  }
-
-  /** Makes one without profiles. */
-  public AccountExport(
-      List<List<String>> users,
-      List<List<String>> accounts,
-      List<List<String>> factors,
-      List<List<String>> devices) {
-    this(users, accounts, factors, devices, List.of());
   }
 
   /** Replaces the files in a folder; they are validated when they are opened. */

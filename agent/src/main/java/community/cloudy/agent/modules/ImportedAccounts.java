@@ -28,7 +28,8 @@ final class ImportedAccounts implements PortableAccounts.Imported {
   private final HostPeople host;
   private final Path folder;
   private Optional<HostPeople> open = Optional.empty();
-  private AccountExport current = new AccountExport(List.of(), List.of(), List.of(), List.of());
+  private AccountExport current =
+      new AccountExport(List.of(), List.of(), List.of(), List.of(), List.of());
   private List<People.Visitor> accounts = List.of();
   private String testLogin = "";
 

@@ -74,7 +74,7 @@ final class PortableAccountsTest {
   }
 
   @Test
-  void profilesGoAlongAndOlderNodesSendNone() throws IOException {
+  void profilesGoAlongAndStoredTermsMayHaveNone() throws IOException {
     attic.accounts.profiles().begin("maria", "Maria Puig", "m@example.org");
     attic.accounts.profiles().begin("joan", "", "j@example.org");
     send();
