@@ -183,8 +183,6 @@ def failover(street: Street) -> None:
     until("cellar agrees", lambda: cellar.sh(allow))
     apps = "/v1/modules/standin/apps"
     until("it is ready", lambda: [app["state"] for app in cellar.api(apps)["apps"]] == ["ready"])
-    if not street.older and not cellar.router:
-        until("the older port is closed", lambda: "127.0.0.1" in cellar.sh("ss -ltnH sport = 7048"))
     attic.cut_power()
     opens(street, "the app opens while attic is off")
 

@@ -21,7 +21,7 @@ NETWORKS: dict[str, list[str]] = {
     "ipv6": [],
     "dual": [],
 }
-OLD_PORTS = "5481,5482,6180,7047,7048"
+OLD_PORTS = "5481,6180,7047"
 MINIUPNPD = """
 ext_ifname=eth0
 listening_ip=br0

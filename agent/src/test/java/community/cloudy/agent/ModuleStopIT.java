@@ -37,9 +37,7 @@ final class ModuleStopIT {
         peerstreamer: {engine: segments, port: PORT}
         relay: {address: 127.0.0.1, listen: [127.0.0.1], port: PORT}
         squid: {port: PORT}
-        standin: {port: PORT}
         syncthing: {port: PORT, gui_port: PORT, local_discovery: false}
-        tally: {port: PORT}
         time: {internet: false, battery: true, port: PORT}
         web: {https_port: PORT, http_port: PORT}
       """;

@@ -35,7 +35,7 @@ final class TallyIT {
             port,
             Files.createDirectories(folder.resolve(name)),
             ", profile: local, join: ['127.0.0.1:%d']".formatted(gossip),
-            "services: {tally: {port: %d}, copies: {%s}}".formatted(Ports.free(), copies));
+            "services: {copies: {%s}}".formatted(copies));
     assertThat(agent.run("module", "enable", "tally").exit()).isZero();
     return agent;
   }

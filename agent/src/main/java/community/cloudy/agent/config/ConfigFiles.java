@@ -139,6 +139,7 @@ public record ConfigFiles(Optional<Path> file, List<String> overrides) {
     Section top = new Section("", root, problems, ConfigValue.into(values, parsed));
     AgentConfig config = Binding.agent(top, problems, values);
     List<Problem> notes = new ArrayList<>(layers.outranked());
+    notes.addAll(ModulesBinding.retired(root, config.modules().plugins()));
     ignored.forEach(
         path ->
             notes.add(

@@ -17,6 +17,7 @@ import community.cloudy.settings.Problems;
 import community.cloudy.settings.Section;
 import community.cloudy.settings.Spelling;
 import community.cloudy.settings.Yaml;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -158,6 +159,20 @@ final class ModulesBinding {
             problem ->
                 new Problem(origin(root, section + problem.pointer()), message(module, problem)))
         .toList();
+  }
+
+  /** Returns a note for each retired key that is written. */
+  static List<Problem> retired(Yaml.Fields root, Plugins plugins) {
+    List<Problem> notes = new ArrayList<>();
+    for (ServiceModule<?, ?> module : plugins.modules().values()) {
+      for (String name : module.retiredKeys()) {
+        String key = "services." + module.descriptor().id() + "." + name;
+        LoadedConfig.field(root, key)
+            .map(it -> new Problem(it.key(), key + " has no effect any more. Remove it."))
+            .ifPresent(notes::add);
+      }
+    }
+    return notes;
   }
 
   private static JsonNode json(Yaml value) {

@@ -35,9 +35,6 @@ public final class HostPeers implements Peers {
   /** The attribute with the ports that its tunnel carries, as {@code 443:7803,22000:7804}. */
   public static final String TUNNEL_ATTRIBUTE = "tunnel";
 
-  /** In a larger community, reading all records would fetch those of distant nodes. */
-  private static final int MOST_CHECKED = 100;
-
   private static final int MOST_REMEMBERED = 1000;
 
   private final Community community;
@@ -47,7 +44,6 @@ public final class HostPeers implements Peers {
   /** By node, the address that answered last, unless that was the announced one. */
   private final Map<String, NodeAddress> worked = new ConcurrentHashMap<>();
 
-  private volatile boolean isReached;
   private volatile boolean isUnreachable;
   private volatile boolean isCloned;
   private @Nullable PeerTls tls;
@@ -76,11 +72,6 @@ public final class HostPeers implements Peers {
     ownPort = place;
   }
 
-  /** Notes whether neighbours are known to reach this node's peer port. */
-  public void reached(boolean now) {
-    isReached = now;
-  }
-
   /** Notes whether neighbours reach this node neither directly nor through a tunnel. */
   public void unreachable(boolean now) {
     isUnreachable = now;
@@ -99,24 +90,6 @@ public final class HostPeers implements Peers {
   @Override
   public boolean isCloned() {
     return isCloned;
-  }
-
-  @Override
-  public boolean needOlderPorts() {
-    return !isReached
-        || community.members().size() > MOST_CHECKED
-        || community.members().stream()
-            .filter(
-                it ->
-                    it.tags().containsKey("cloudy")
-                        && !it.name().equals(community.localMember().name()))
-            .anyMatch(
-                it ->
-                    community
-                        .services()
-                        .node(it.name())
-                        .filter(known -> known.attributes().containsKey(PORT_ATTRIBUTE))
-                        .isEmpty());
   }
 
   /** Tells whether a caller is this very node. */

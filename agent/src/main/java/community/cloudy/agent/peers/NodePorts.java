@@ -81,6 +81,7 @@ public record NodePorts(Map<String, List<PortUse>> byModule) {
     Set<Integer> indirect =
         numbers(it -> it.audience() == Audience.OLDER_NODES)
             .collect(Collectors.toCollection(HashSet::new));
+    indirect.add(Peers.ENDPOINT.port());
     Map<Integer, Integer> mapped = new HashMap<>(tunnel);
     if (!tunnel.isEmpty()) {
       indirect.forEach(port -> mapped.put(port, tunnel.getOrDefault(peerPort, peerPort)));

@@ -144,9 +144,6 @@ final class PeerNetwork implements AutoCloseable {
     }
     if (port.isPresent()) {
       warmUp();
-      node.modules()
-          .peers()
-          .reached(result().filter(it -> it.reaches(ReachResult.PEER)).isPresent());
       NodePorts ports = NodePorts.of(node.modules());
       carried = ports.carried(gossip.local().getPort(), port.getAsInt());
       try {

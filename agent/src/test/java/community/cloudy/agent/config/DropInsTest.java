@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.config.ModulesConfig.ModuleConfig;
 import community.cloudy.services.spi.json.Json;
+import community.cloudy.settings.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +54,28 @@ final class DropInsTest {
     Files.writeString(main, "services: {squid: {port: 3129, memory_mb: 65}}\n");
     assertThat(squid().path("memory_mb").asInt()).isEqualTo(65);
     assertThat(squid().path("port").asInt()).isEqualTo(3130);
+  }
+
+  @Test
+  void aRetiredKeyIsIgnoredWithANoteUntilTheFileIsWrittenAgain() throws IOException {
+    Files.writeString(main, "services:\n  failover: {enabled: true, port: 7049, max_size: 1g}\n");
+    Files.createDirectories(folder.resolve("conf.d"));
+    Path stored = folder.resolve("conf.d/50-services-tally.yaml");
+    Files.writeString(stored, "services:\n  tally: {enabled: true, port: 5483}\n");
+
+    ModulesConfig read = dropIns.read().modules();
+
+    assertThat(Objects.requireNonNull(read.settings().get("standin")).json().toString())
+        .contains("\"enabled\":true", "1g")
+        .doesNotContain("port");
+    assertThat(dropIns.next().notes())
+        .extracting(Problem::message)
+        .containsExactly(
+            "services.standin.port has no effect any more. Remove it.",
+            "services.tally.port has no effect any more. Remove it.");
+
+    dropIns.write("tally", Objects.requireNonNull(read.settings().get("tally")));
+    assertThat(Files.readString(stored)).contains("enabled: true").doesNotContain("port");
   }
 
   @Test

@@ -10,6 +10,7 @@ import community.cloudy.services.spi.restore.Recovery;
 import community.cloudy.services.spi.settings.SettingsException.Problem;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Code that manages one kind of service on this node. Found by {@link java.util.ServiceLoader}; a
@@ -42,6 +43,14 @@ public interface ServiceModule<C extends Record, I extends ServiceInstance<C>> {
 
   /** Returns the record of what a person can set. */
   Class<C> settings();
+
+  /**
+   * Returns the keys that were removed from {@link #settings}. Stored files may still have them, so
+   * they are ignored with a warning instead of refused.
+   */
+  default Set<String> retiredKeys() {
+    return Set.of();
+  }
 
   /**
    * Returns what is wrong with settings beyond their form, such as a file that they name and that

@@ -2,6 +2,7 @@ package community.cloudy.services.spi;
 
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.discovery.Service;
+import community.cloudy.services.spi.peer.TestPeers;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +23,13 @@ public final class TestCatalogue implements Catalogue {
   private volatile Map<String, List<Service>> byNode = Map.of();
 
   private final Map<NodeKey, String> revoked = new ConcurrentHashMap<>();
+
+  private final TestPeers peers = new TestPeers();
+
+  /** Returns the peer ports of the nodes that share this catalogue. */
+  public TestPeers peers() {
+    return peers;
+  }
 
   /** Revokes a node's key. */
   public void revoke(String node, NodeKey key) {

@@ -30,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /** A context with real workloads, looked at often; what the community is, the test says. */
@@ -98,7 +99,10 @@ public final class TestContext implements ModuleContext, AutoCloseable {
 
   @Override
   public <T> Optional<T> find(Class<T> type) {
-    return Optional.of(agreements).filter(type::isInstance).map(type::cast);
+    return Stream.of(agreements, catalogue.peers())
+        .filter(type::isInstance)
+        .map(type::cast)
+        .findFirst();
   }
 
   /** Gives the node another address. */

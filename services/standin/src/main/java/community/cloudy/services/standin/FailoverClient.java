@@ -4,7 +4,6 @@ import community.cloudy.base.BoundedInput;
 import community.cloudy.base.Deadline;
 import community.cloudy.containers.backup.Parcel;
 import community.cloudy.gossip.discovery.Service;
-import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.ModuleSignature;
 import community.cloudy.services.spi.Seal;
@@ -16,7 +15,6 @@ import community.cloudy.services.spi.peer.PeerResponse;
 import community.cloudy.services.spi.peer.Peers;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetSocketAddress;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -47,17 +45,14 @@ record FailoverClient(ModuleContext context, Seal seal, PeerClient http) {
 
   private PeerResponse open(Service at, String path, Map<String, String> fields)
       throws IOException {
-    ServiceEndpoint endpoint = at.offer().endpoints().get(0);
     String query =
         fields.entrySet().stream()
             .map(it -> it.getKey() + "=" + URLEncoder.encode(it.getValue(), StandardCharsets.UTF_8))
             .collect(Collectors.joining("&"));
-    PeerClient.Destination to =
-        new PeerClient.Destination(
-            at.node(), new InetSocketAddress(endpoint.host(), endpoint.port()));
     PeerRequest request = PeerRequest.of("GET", path + "?" + query);
     return http.call(
-            to, path.equals(FailoverProtocol.PIECE) ? request.withSilence(Deadline.STALL) : request)
+            at.node(),
+            path.equals(FailoverProtocol.PIECE) ? request.withSilence(Deadline.STALL) : request)
         .requireOk();
   }
 

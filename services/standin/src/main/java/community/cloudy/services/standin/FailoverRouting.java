@@ -5,13 +5,13 @@ import community.cloudy.base.RefusedException;
 import community.cloudy.gossip.discovery.Announcement;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.NodeKey;
-import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.carry.Delegation;
 import community.cloudy.services.spi.carry.Doorway;
 import community.cloudy.services.spi.carry.Doorway.Entry;
 import community.cloudy.services.spi.carry.Doorway.Lodger;
+import community.cloudy.services.spi.peer.Peers;
 import community.cloudy.services.standin.FailoverState.Consent;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +19,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Tells the reverse proxy and the community's DNS which node serves a shared app. */
-record FailoverRouting(ModuleContext context, int port) {
+/**
+ * Tells the reverse proxy and the community's DNS which node serves a shared app.
+ *
+ * @param pagePort of the take-over page, on loopback
+ */
+record FailoverRouting(ModuleContext context, int pagePort) {
   /** Returns an app in the form that the reverse proxy validates. */
   static Lodger of(FailoverTerms terms, String stack) {
     FailoverTerms.Names names = terms.names();
@@ -87,7 +91,7 @@ record FailoverRouting(ModuleContext context, int port) {
         sites,
         terms.names().certificate(),
         entry,
-        port,
+        pagePort,
         terms.names().logins(),
         terms.names().rules());
   }
@@ -134,11 +138,15 @@ record FailoverRouting(ModuleContext context, int port) {
   ServiceSpec spec(String id, String type, String name, Map<String, String> said) {
     SortedMap<String, String> attributes = new TreeMap<>(said);
     attributes.put("guests", "no");
-    List<ServiceEndpoint> at = List.of(new ServiceEndpoint("tcp", "", port, ""));
     return new ServiceSpec(
         id,
         new Announcement.Offer(
-            type, Printable.cut(name, 60), "", at, attributes, Health.unchecked()),
+            type,
+            Printable.cut(name, 60),
+            "",
+            List.of(Peers.ENDPOINT),
+            attributes,
+            Health.unchecked()),
         Optional.empty());
   }
 }

@@ -5,10 +5,8 @@ import community.cloudy.containers.backup.Parcel;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.Seal;
 import community.cloudy.services.spi.Tally;
-import community.cloudy.services.spi.carry.Doorway;
 import community.cloudy.services.spi.peer.Peer;
 import community.cloudy.services.spi.web.Exchange;
-import community.cloudy.services.spi.web.Listener;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
@@ -17,11 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Answers this module on other nodes, and this node's reverse proxy. */
-record FailoverServer(ModuleContext context, FailoverControllers controllers)
-    implements Listener.Handler {
-  @Override
-  public void answer(Exchange exchange) throws IOException {
+/** Answers this module on other nodes. */
+record FailoverServer(ModuleContext context, FailoverControllers controllers) {
+  void answer(Exchange exchange) throws IOException {
     Map<String, String> asked = FormFields.read(exchange.query());
     String id = asked.getOrDefault("id", "");
     switch (exchange.path()) {
@@ -34,7 +30,6 @@ record FailoverServer(ModuleContext context, FailoverControllers controllers)
       case FailoverProtocol.ENDED ->
           sign(exchange, asked, Optional.of(controllers.hasEnded(id) ? "ended" : ""));
       case FailoverProtocol.PIECES, FailoverProtocol.PIECE -> serveReplica(exchange, id, asked);
-      case Doorway.PAGE -> new TakeoverPage(context, controllers).answer(exchange);
       default -> exchange.answer(404, "There is nothing here.");
     }
   }

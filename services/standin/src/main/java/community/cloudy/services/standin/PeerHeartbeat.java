@@ -120,10 +120,7 @@ final class PeerHeartbeat {
       }
     } catch (IOException e) {
       controller.onHeartbeat(Optional.empty());
-      recordResult(
-          Message.of(
-                  "standin-port", at.node(), at.offer().endpoints().get(0).port(), e.getMessage())
-              .toString());
+      recordResult(Message.of("standin-peer-port", at.node(), e.getMessage()).toString());
     }
   }
 

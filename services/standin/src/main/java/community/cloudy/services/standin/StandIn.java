@@ -21,7 +21,6 @@ import community.cloudy.services.spi.carry.Doorway;
 import community.cloudy.services.spi.carry.Mover;
 import community.cloudy.services.spi.peer.Agreement;
 import community.cloudy.services.spi.peer.AgreementHandler;
-import community.cloudy.services.spi.peer.Peers;
 import community.cloudy.services.spi.web.Listener;
 import community.cloudy.settings.Hosts;
 import java.io.IOException;
@@ -43,8 +42,6 @@ import org.slf4j.LoggerFactory;
  * reverse proxy and the community.
  */
 final class StandIn implements ServiceInstance<StandInSettings>, Mover, AgreementHandler {
-  static final int PORT = 7048;
-
   private static final Logger log = LoggerFactory.getLogger(StandIn.class);
   private static final int MAX_CONCURRENT_REQUESTS = 8;
 
@@ -57,13 +54,13 @@ final class StandIn implements ServiceInstance<StandInSettings>, Mover, Agreemen
   private final FailoverClient client;
   private final FailoverControllers controllers;
   private final FailoverCommands commands;
-  private final Listener listener;
+  private final Listener page;
+  private final FailoverRouting routing;
   private final Map<FailoverController, Worker> appWorkers = new ConcurrentHashMap<>();
   private final ExecutorService workers =
       Executors.newCachedThreadPool(new DaemonThreads("standin"));
   private final AtomicBoolean isReceivingRequest = new AtomicBoolean();
   private final CoalescingTask publishing = new CoalescingTask(workers, this::publish);
-  private volatile FailoverRouting routing;
   private volatile Status status = Status.of(Health.unchecked());
   private volatile List<SharedAppStatus> appStatuses = List.of();
   private volatile boolean isClosed;
@@ -80,42 +77,34 @@ final class StandIn implements ServiceInstance<StandInSettings>, Mover, Agreemen
     client = new FailoverClient(context, seal);
     controllers = new FailoverControllers(context, client, this::onPeerChanged);
     commands = new FailoverCommands(context, controllers, this::wake);
-    listener =
-        new Listener(
-            new FailoverServer(context, controllers), MAX_CONCURRENT_REQUESTS, Optional.empty());
-    routing = new FailoverRouting(context, settings.port());
     controllers.limit(settings.maxSize());
+    page = openPage();
+    routing = new FailoverRouting(context, page.port());
+  }
+
+  /** Only the reverse proxy asks there, and it is told the port with each app. */
+  private Listener openPage() {
+    try {
+      return Listener.at(
+          new InetSocketAddress(Hosts.address("127.0.0.1"), 0),
+          MAX_CONCURRENT_REQUESTS,
+          exchange -> {
+            if (exchange.path().equals(Doorway.PAGE)) {
+              new TakeoverPage(context, controllers).answer(exchange);
+            } else {
+              exchange.answer(404, "There is nothing here.");
+            }
+          });
+    } catch (IOException e) {
+      throw new ServiceException(Code.FAILED, Message.from(e), e);
+    }
   }
 
   StandIn begin() {
-    try {
-      listen(routing.port());
-    } catch (ServiceException e) {
-      close();
-      throw e;
-    }
     publishStatus();
     removals = context.apps().onRemoved(commands::removed);
     ticking = context.every(FailoverController.TICK, this::tick);
     return this;
-  }
-
-  /** The reverse proxy always needs the port, on loopback. */
-  private void open(int port) {
-    boolean isForOthers = port != PORT || Peers.of(context).needOlderPorts();
-    listener.open(
-        List.of(
-            isForOthers
-                ? new InetSocketAddress(port)
-                : new InetSocketAddress(Hosts.address("127.0.0.1"), port)));
-  }
-
-  private void listen(int port) {
-    open(port);
-    if (!listener.problem().isEmpty()) {
-      throw new ServiceException(
-          Code.CONFLICT, Message.of("standin-set-port", Message.uncoded(listener.problem())));
-    }
   }
 
   private void tick() {
@@ -128,12 +117,7 @@ final class StandIn implements ServiceInstance<StandInSettings>, Mover, Agreemen
     if (!appWorkers.isEmpty()) {
       publishing.schedule();
     }
-    synchronized (listener) {
-      open(routing.port());
-    }
-    if (listener.problem().isEmpty()) {
-      heartbeat.beat();
-    }
+    heartbeat.beat();
   }
 
   private Worker worker(FailoverController controller) {
@@ -325,15 +309,6 @@ final class StandIn implements ServiceInstance<StandInSettings>, Mover, Agreemen
 
   @Override
   public void reload(StandInSettings wanted) {
-    synchronized (listener) {
-      try {
-        listen(wanted.port());
-      } catch (ServiceException e) {
-        listen(routing.port());
-        throw e;
-      }
-      routing = new FailoverRouting(context, wanted.port());
-    }
     controllers.limit(wanted.maxSize());
     controllers.all().forEach(it -> it.retries().reset(RetryTracker.Kind.REPLICATE));
     publishing.schedule();
@@ -402,7 +377,7 @@ final class StandIn implements ServiceInstance<StandInSettings>, Mover, Agreemen
         workers,
         () -> {
           client.http().close();
-          listener.close();
+          page.close();
         });
   }
 }

@@ -13,8 +13,6 @@ import community.cloudy.gossip.discovery.Service;
 import community.cloudy.services.spi.Access;
 import community.cloudy.services.spi.Descriptor;
 import community.cloudy.services.spi.ModuleContext;
-import community.cloudy.services.spi.PortUse;
-import community.cloudy.services.spi.PortUse.Audience;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.Resource.Answer;
 import community.cloudy.services.spi.Resource.Call;
@@ -85,6 +83,11 @@ public final class StandInModule implements ServiceModule<StandInSettings, Stand
   @Override
   public Class<StandInSettings> settings() {
     return StandInSettings.class;
+  }
+
+  @Override
+  public Set<String> retiredKeys() {
+    return Set.of("port");
   }
 
   @Override
@@ -242,13 +245,6 @@ public final class StandInModule implements ServiceModule<StandInSettings, Stand
   @Override
   public List<String> renewedAfterTheft() {
     return List.of("seal.json");
-  }
-
-  @Override
-  public List<PortUse> ports(StandInSettings settings) {
-    return List.of(
-        PortUse.tcp(
-            settings.port(), Audience.OLDER_NODES, "failover status and replication", "port"));
   }
 
   @Override

@@ -7,14 +7,6 @@ import java.util.Optional;
 /** The settings of the failover module. */
 public record StandInSettings(
     @Setting(
-            value = "TCP port for failover status and replication",
-            ca = "Port on l’altre node recull notícies i còpies",
-            es = "Puerto en el que el otro nodo recoge noticias y copias",
-            fallback = "" + StandIn.PORT,
-            min = 1,
-            max = 65535)
-        int port,
-    @Setting(
             value = "Largest replica of a neighbour's app, such as 20g; no limit if empty",
             ca =
                 "Mida màxima de la còpia d’una aplicació d’un veí, com 20g; sense límit si és buit",

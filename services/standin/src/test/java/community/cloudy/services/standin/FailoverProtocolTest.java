@@ -41,28 +41,20 @@ final class FailoverProtocolTest {
   private FailoverControllers controllers;
   private FailoverTerms terms;
 
-  private FailoverClient node(String name, int port) {
+  private FailoverClient node(String name) {
     TestContext context =
         new TestContext(name, Delegation.MODULE, folder.resolve(name), RunMode.PROCESS, catalogue);
     open.add(context);
     context.apps(new FakeNodePair().attic);
     FailoverClient client = new FailoverClient(context, Seal.make());
     Announcement.Offer offer =
-        new FailoverRouting(context, port)
+        new FailoverRouting(context, 1)
             .spec(
                 FailoverProtocol.TYPE,
                 FailoverProtocol.TYPE,
                 name,
                 Map.of(FailoverProtocol.SEAL, client.seal().open()))
             .offer();
-    offer =
-        new Announcement.Offer(
-            offer.type(),
-            name,
-            "",
-            List.of(offer.endpoints().get(0).at("127.0.0.1")),
-            offer.attributes(),
-            offer.health());
     services.add(
         new Service(
             name,
@@ -89,10 +81,11 @@ final class FailoverProtocolTest {
             2,
             it -> server.get().answer(it));
     open.add(listener);
-    FailoverClient primary = node("attic", listener.port());
+    catalogue.peers().put("attic", listener.places().get(0));
+    FailoverClient primary = node("attic");
     attic = services.get(0);
-    node("cellar", 1);
-    node("mill", 1);
+    node("cellar");
+    node("mill");
     controllers = new FailoverControllers(primary.context(), primary, (node, id) -> {});
     server.set(new FailoverServer(primary.context(), controllers));
     terms =
@@ -145,7 +138,7 @@ final class FailoverProtocolTest {
   @Test
   void anotherKeyUnderTheStandbysNameGetsNoStatus() {
     services.remove(1);
-    FailoverClient impostor = node("cellar", 1);
+    FailoverClient impostor = node("cellar");
 
     assertThatThrownBy(() -> impostor.fetchStatus(attic, "attic/pad")).hasMessageContaining("503");
   }
@@ -158,21 +151,9 @@ final class FailoverProtocolTest {
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             1,
             it -> it.answer(200, old))) {
-      node("between", between.port());
-      Service posing =
-          new Service(
-              "attic",
-              attic.key(),
-              FailoverProtocol.TYPE,
-              services.get(3).offer(),
-              Duration.ZERO,
-              1,
-              attic.trust(),
-              false,
-              false,
-              List.of());
+      catalogue.peers().put("attic", between.places().get(0));
 
-      assertThatThrownBy(() -> clients.get("cellar").fetchStatus(posing, "attic/gone"))
+      assertThatThrownBy(() -> clients.get("cellar").fetchStatus(attic, "attic/gone"))
           .hasMessageContaining("not signed");
     }
   }

@@ -5,7 +5,6 @@ import community.cloudy.base.Printable;
 import community.cloudy.base.Workers;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Service;
-import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.Heartbeat;
@@ -16,13 +15,10 @@ import community.cloudy.services.spi.ServiceInstance;
 import community.cloudy.services.spi.Status;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.peer.Peer;
-import community.cloudy.services.spi.peer.PeerClient;
+import community.cloudy.services.spi.peer.Peers;
 import community.cloudy.services.spi.web.Exchange;
-import community.cloudy.services.spi.web.Listener;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
@@ -65,9 +61,7 @@ final class Books implements ServiceInstance<TallySettings> {
   private final Members members;
   private final Shelf shelf;
   private final Swap swap;
-  private final Listener door;
   private final List<ModuleContext.Cancellable> running = new ArrayList<>();
-  private volatile TallySettings settings;
   private volatile Status status = Status.of(Health.unchecked());
   private volatile String unfetched = "";
   private volatile Message unwritten = Message.EMPTY;
@@ -87,15 +81,13 @@ final class Books implements ServiceInstance<TallySettings> {
   record TallyLines(String month, String node, List<Sums.TallyLine> lines) {}
 
   /** Looks at nothing before {@link #begin}. */
-  Books(TallySettings settings, ModuleContext context) {
+  Books(ModuleContext context) {
     this.context = context;
     heartbeat = new Heartbeat(context, LOOK);
-    this.settings = settings;
     counts = new Counts(context.node(), context.folder());
     members = new Members(context.node(), context.folder());
     shelf = new Shelf(context.folder());
     swap = new Swap(context, members, shelf);
-    door = new Listener(swap::answer);
     running.add(context.keepTally(counts));
     refresh();
   }
@@ -166,17 +158,15 @@ final class Books implements ServiceInstance<TallySettings> {
   }
 
   void answer(Peer caller, Exchange exchange) throws IOException {
-    swap.answer(Optional.of(caller.name()), exchange);
+    swap.answer(caller.name(), exchange);
   }
 
   private String clockMonth() {
     return YearMonth.from(context.clock().instant().atZone(ZoneOffset.UTC)).toString();
   }
 
-  /** Asks where the node gossips, never at a host that it names. */
   private void fetch(Service other, YearMonth month) {
-    Optional<InetAddress> address = context.catalogue().address(other.node());
-    if (address.isEmpty() || other.offer().endpoints().isEmpty()) {
+    if (context.catalogue().address(other.node()).isEmpty()) {
       return;
     }
     try {
@@ -184,12 +174,9 @@ final class Books implements ServiceInstance<TallySettings> {
       if (full.isPresent()) {
         throw new IOException(full.get());
       }
-      PeerClient.Destination at =
-          new PeerClient.Destination(
-              other.node(),
-              new InetSocketAddress(address.get(), other.offer().endpoints().get(0).port()));
-      taken.addAndGet(swap.fetch(at, month));
-      taken.addAndGet(swap.fetch(at, month.minusMonths(1 + rounds++ % (Shelf.MONTHS - 1))));
+      taken.addAndGet(swap.fetch(other.node(), month));
+      taken.addAndGet(
+          swap.fetch(other.node(), month.minusMonths(1 + rounds++ % (Shelf.MONTHS - 1))));
       unfetched = "";
     } catch (IOException | IllegalArgumentException e) {
       unfetched =
@@ -221,8 +208,6 @@ final class Books implements ServiceInstance<TallySettings> {
   }
 
   private synchronized void refresh() {
-    door.open(List.of(new InetSocketAddress(settings.port())));
-    ServiceEndpoint endpoint = new ServiceEndpoint("http", "", settings.port(), "");
     Status next =
         new Status(
             health(),
@@ -233,7 +218,7 @@ final class Books implements ServiceInstance<TallySettings> {
                     TallyModule.ID,
                     "Usage accounting",
                     "",
-                    List.of(endpoint),
+                    List.of(Peers.ENDPOINT),
                     new TreeMap<>(Map.of("pages", "no", Members.MONTH, clockMonth())))),
             new TreeMap<>(),
             new TreeMap<>(
@@ -250,9 +235,8 @@ final class Books implements ServiceInstance<TallySettings> {
 
   /** Without figures: each change of it is told to the whole community. */
   private Health health() {
-    Message problem = door.problem().isEmpty() ? unwritten : Message.uncoded(door.problem());
-    if (!problem.isEmpty()) {
-      return new Health(Health.State.FAILING, problem);
+    if (!unwritten.isEmpty()) {
+      return new Health(Health.State.FAILING, unwritten);
     }
     return counts.month().isPresent()
         ? new Health(Health.State.OK, Message.of("tally-counts"))
@@ -290,18 +274,7 @@ final class Books implements ServiceInstance<TallySettings> {
   }
 
   @Override
-  public synchronized void reload(TallySettings wanted) {
-    door.open(List.of(new InetSocketAddress(wanted.port())));
-    String problem = door.problem();
-    if (problem.isEmpty()) {
-      settings = wanted;
-    }
-    refresh();
-    if (!problem.isEmpty()) {
-      throw new ServiceException(
-          Code.CONFLICT, Message.of("tally-choose-port", Message.uncoded(problem)));
-    }
-  }
+  public void reload(TallySettings wanted) {}
 
   @Override
   public Status status() {
@@ -324,7 +297,6 @@ final class Books implements ServiceInstance<TallySettings> {
   @Override
   public void close() {
     running.forEach(ModuleContext.Cancellable::close);
-    door.close();
     swap.close();
     try {
       counts.save();

@@ -56,25 +56,16 @@ final class Swap implements AutoCloseable {
     return refused.get();
   }
 
-  /** Answers at the module's own port, where older nodes are known by their address. */
-  void answer(Exchange exchange) throws IOException {
-    answer(context.catalogue().node(exchange.from()), exchange);
-  }
-
-  void answer(Optional<String> node, Exchange exchange) throws IOException {
+  void answer(String node, Exchange exchange) throws IOException {
     Optional<YearMonth> month =
         Optional.of(exchange.target())
             .filter(it -> it.startsWith(PATH) && exchange.method().equals("POST"))
             .flatMap(it -> Members.month(it.substring(PATH.length())));
-    if (exchange.target().equals("/")) {
-      exchange.answer(200, "Nodes fetch here what each gives. People read it by: cloudy tally\n");
-    } else if (node.isEmpty()) {
-      exchange.answer(403, "This is for the nodes of the community.\n");
-    } else if (month.isEmpty()) {
+    if (month.isEmpty()) {
       exchange.answer(404, "There is no such thing here.\n");
     } else if (exchange.length() > (long) Members.MOST * WISH || exchange.length() % WISH != 0) {
       exchange.answer(400, "That is no list of statements.\n");
-    } else if (answered.merge(node.get(), 1, Integer::sum) > MOST_ANSWERS) {
+    } else if (answered.merge(node, 1, Integer::sum) > MOST_ANSWERS) {
       exchange.answer(429, "Ask again in a minute.\n");
     } else {
       exchange.answer(200, newer(month.get(), ByteBuffer.wrap(exchange.content().readAllBytes())));
@@ -101,7 +92,7 @@ final class Swap implements AutoCloseable {
   /**
    * Fetches what is newer there, also of this node itself, and returns how many it kept. Blocks.
    */
-  int fetch(PeerClient.Destination from, YearMonth month) throws IOException {
+  int fetch(String from, YearMonth month) throws IOException {
     Map<String, String> keys = members.keys();
     keys.put(context.node(), Statement.hex(context.key()));
     Map<String, Shelf.Held> held = shelf.held(month);
@@ -131,10 +122,10 @@ final class Swap implements AutoCloseable {
     return kept;
   }
 
-  private String ask(PeerClient.Destination at, YearMonth month, byte[] wishes) throws IOException {
+  private String ask(String node, YearMonth month, byte[] wishes) throws IOException {
     try (PeerResponse response =
         client
-            .call(at, PeerRequest.of("POST", PATH + month).withContent(wishes).within(PATIENCE))
+            .call(node, PeerRequest.of("POST", PATH + month).withContent(wishes).within(PATIENCE))
             .requireOk()) {
       return response.text(MOST_AT_ONCE * (Statement.MOST_BYTES + 1));
     }

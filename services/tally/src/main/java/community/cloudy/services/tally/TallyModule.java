@@ -9,8 +9,6 @@ import community.cloudy.base.state.StateEntry;
 import community.cloudy.services.spi.Access;
 import community.cloudy.services.spi.Descriptor;
 import community.cloudy.services.spi.ModuleContext;
-import community.cloudy.services.spi.PortUse;
-import community.cloudy.services.spi.PortUse.Audience;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceModule;
@@ -53,8 +51,13 @@ public final class TallyModule implements ServiceModule<TallySettings, Books> {
   }
 
   @Override
+  public Set<String> retiredKeys() {
+    return Set.of("port");
+  }
+
+  @Override
   public Books start(TallySettings settings, ModuleContext context) {
-    return new Books(settings, context).begin();
+    return new Books(context).begin();
   }
 
   @Override
@@ -93,11 +96,6 @@ public final class TallyModule implements ServiceModule<TallySettings, Books> {
         decision("counts.json", JSON),
         decision("members.json", JSON),
         cache("statements", UNCHECKED).notSaved());
-  }
-
-  @Override
-  public List<PortUse> ports(TallySettings settings) {
-    return List.of(PortUse.tcp(settings.port(), Audience.OLDER_NODES, "usage totals", "port"));
   }
 
   @Override

@@ -193,15 +193,12 @@ final class BooksTest {
   }
 
   @Test
-  void whatIsNoMonthOrNodeIsRefusedAndAPortThatIsTakenLeavesTheOld() {
+  void whatIsNoMonthOrNodeIsRefused() {
     Books barn = village.at("barn");
-    int taken = village.at("attic").status().services().get(0).offer().endpoints().get(0).port();
 
     assertThatThrownBy(() -> barn.totals(Optional.of("../x"))).hasMessageContaining("2026-12");
     assertThatThrownBy(() -> barn.lines("mill", Optional.empty()))
         .hasMessageContaining("no usage figures for the node");
-    assertThatThrownBy(() -> barn.reload(new TallySettings(taken))).hasMessageContaining("port");
-    assertThat(barn.status().health().state()).isEqualTo(Health.State.OK);
   }
 
   @Test

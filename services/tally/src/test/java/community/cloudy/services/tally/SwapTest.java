@@ -12,7 +12,6 @@ import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.TestCatalogue;
 import community.cloudy.services.spi.TestContext;
-import community.cloudy.services.spi.peer.PeerClient;
 import community.cloudy.services.spi.web.Listener;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -79,7 +78,8 @@ final class SwapTest {
 
   private int offer(String... lines) throws IOException {
     try (Listener other = serve(exchange -> exchange.answer(200, String.join("\n", lines)))) {
-      return swap.fetch(new PeerClient.Destination("other", other.places().get(0)), MONTH);
+      village.context("attic").catalogue().peers().put("other", other.places().get(0));
+      return swap.fetch("other", MONTH);
     }
   }
 
@@ -141,11 +141,9 @@ final class SwapTest {
   }
 
   @Test
-  void onlyMembersAreAnsweredAndNotAtAnyRate() throws IOException {
+  void onlySoundRequestsAreAnsweredAndNotAtAnyRate() throws IOException {
     String path = "/tally/1/" + MONTH;
-    try (Listener door = serve(swap::answer)) {
-      assertThat(post(door, path, 12)).isEqualTo(403);
-      village.context("attic").catalogue().address("barn", InetAddress.getLoopbackAddress());
+    try (Listener door = serve(exchange -> swap.answer("barn", exchange))) {
       assertThat(post(door, "/tally/1/2026-13", 12)).isEqualTo(404);
       assertThat(post(door, path, 13)).isEqualTo(400);
       assertThat(post(door, path, 12 * (Members.MOST + 1))).isEqualTo(400);

@@ -2,13 +2,15 @@ package community.cloudy.services.tally;
 
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.ServiceSpec;
-import community.cloudy.services.spi.Ports;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.Tally;
 import community.cloudy.services.spi.TestCatalogue;
 import community.cloudy.services.spi.TestContext;
+import community.cloudy.services.spi.peer.Peer;
+import community.cloudy.services.spi.web.Listener;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +32,9 @@ final class Village implements AutoCloseable {
   private final Map<String, TestContext> contexts = new TreeMap<>();
   private final Map<String, Books> alive = new TreeMap<>();
   private final Map<String, YearMonth> wrongClocks = new HashMap<>();
+  private final Map<String, Listener> ports = new HashMap<>();
   private YearMonth month = MONTH;
+  private volatile Peer caller;
 
   Village(Path folder) {
     this.folder = folder;
@@ -54,12 +58,21 @@ final class Village implements AutoCloseable {
                       .atStartOfDay()
                       .toInstant(ZoneOffset.UTC));
       catalogue.address(node, InetAddress.getLoopbackAddress());
-      alive.put(node, new Books(new TallySettings(Ports.free()), context(node)));
+      Books books = new Books(context(node));
+      alive.put(node, books);
+      Listener port =
+          Listener.at(
+              new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+              1,
+              exchange -> books.answer(caller, exchange));
+      ports.put(node, port);
+      catalogue.peers().put(node, port.places().get(0));
     }
   }
 
   void stop(String node) {
     alive.remove(node).close();
+    ports.remove(node).close();
     catalogue.gone(node);
   }
 
@@ -98,7 +111,11 @@ final class Village implements AutoCloseable {
       List<Service> services = new ArrayList<>();
       alive.forEach((node, books) -> services.add(heard(node, books.status().services().get(0))));
       catalogue.set(services);
-      alive.values().forEach(Books::look);
+      alive.forEach(
+          (node, books) -> {
+            caller = new Peer(node, context(node).key());
+            books.look();
+          });
     }
   }
 
@@ -135,6 +152,7 @@ final class Village implements AutoCloseable {
   @Override
   public void close() {
     alive.values().forEach(Books::close);
+    ports.values().forEach(Listener::close);
     contexts.values().forEach(TestContext::close);
   }
 }

@@ -1,5 +1,6 @@
 package community.cloudy.services.spi.peer;
 
+import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.services.spi.ModuleContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -13,6 +14,12 @@ public interface Peers {
   /** The default peer port. */
   int PORT = 7945;
 
+  /**
+   * What a module without a port of its own announces, because an announcement needs an endpoint.
+   * Callers go by the node's name instead.
+   */
+  ServiceEndpoint ENDPOINT = new ServiceEndpoint("tcp", "", PORT, "");
+
   /** Knows no peer port. */
   Peers NONE = (node, timeout) -> Optional.empty();
 
@@ -24,7 +31,7 @@ public interface Peers {
   /**
    * Connects to a node and verifies its key.
    *
-   * @return empty if it announces no peer port, as older releases do
+   * @return empty if it announces no peer port
    */
   Optional<PeerConnection> connect(String node, Duration timeout) throws IOException;
 
@@ -39,13 +46,6 @@ public interface Peers {
    */
   default OptionalInt announcedPort(String node, int port) {
     return OptionalInt.of(port);
-  }
-
-  /**
-   * Tells whether a member may have to call a module's own port instead of this node's peer port.
-   */
-  default boolean needOlderPorts() {
-    return true;
   }
 
   /**

@@ -5,6 +5,9 @@ final class SettingsReference {
   private SettingsReference() {}
 
   static String of(Shape shape) {
+    if (shape.fields().isEmpty()) {
+      return "The module has no settings of its own.\n";
+    }
     StringBuilder text =
         new StringBuilder("| key | value | default | what it is |\n|---|---|---|---|\n");
     rows(text, "", shape);
