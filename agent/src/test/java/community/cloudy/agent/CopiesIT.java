@@ -112,7 +112,7 @@ final class CopiesIT {
         run(attic, "backup", "create", "garden");
         until(() -> run(attic, "services", "--type", "copies").contains("Room for copies"));
 
-        run(attic, "copies", "ask", "cellar", "500m");
+        until(() -> attic.run("copies", "ask", "cellar", "500m").exit() == 0);
         assertThat(run(cellar, "copies", "requests")).contains("attic", "asks", "500.0 MiB");
         run(cellar, "copies", "allow", "attic", "500m");
         assertThat(run(attic, "copies", "now")).contains("cellar: has copies of all backups");

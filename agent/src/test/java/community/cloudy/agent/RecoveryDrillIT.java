@@ -178,8 +178,7 @@ final class RecoveryDrillIT {
     run(attic, "backup sheet --saved " + early);
     await()
         .atMost(Duration.ofMinutes(3))
-        .until(() -> run(attic, "services --type copies").contains("Room for copies"));
-    run(attic, "copies ask cellar");
+        .until(() -> attic.run("copies", "ask", "cellar").exit() == 0);
     run(attic, "copies add usb " + folder.resolve("usb"));
     assertThat(attic.run("copies", "now").exit()).as("while the neighbour has not agreed").isOne();
     run(cellar, "copies allow attic 500m");

@@ -32,9 +32,7 @@ import org.slf4j.LoggerFactory;
 final class AgreementExchange {
   static final String PATH = "/1/agreement";
 
-  /**
-   * For modules' kinds and new terms, which older releases would refuse or misread at the first.
-   */
+  /** For modules' kinds and new terms. */
   static final String SUBJECT_PATH = "/2/agreement";
 
   static final String NEWS_PATH = "/1/agreement-news";
@@ -242,7 +240,8 @@ final class AgreementExchange {
   }
 
   /**
-   * A refusal without an id may answer this very request, which an older protocol brought first.
+   * A refusal without an id may answer this very request, if it was imported or the owner was
+   * quicker.
    */
   private static boolean reopens(Agreement theirs, Agreement ours) {
     boolean isNew =
@@ -342,11 +341,7 @@ final class AgreementExchange {
       Agreement said = sent.pursued() && !sent.open() ? sent.with(State.REFUSED) : sent;
       answer =
           post(sent, isPlain(sent) ? PATH : SUBJECT_PATH, write(said), json -> read(json, sent));
-      if (answer.isPresent()) {
-        take(sent, answer.get());
-      } else {
-        store.update(sent, it -> it.withNote(Agreement.EXCHANGED, ""));
-      }
+      answer.ifPresent(it -> take(sent, it));
     }
     if (sent.granted() && answer.filter(it -> !it.granted()).isPresent()) {
       // Its news may have been missed, and may concern its other agreements too.
@@ -382,7 +377,7 @@ final class AgreementExchange {
       return Optional.of(answer);
     } catch (IOException | IllegalArgumentException e) {
       confirmations.unanswered(one, e);
-      // Modules report their own requests, which may also go by an older protocol.
+      // Modules report their own requests.
       if (isPlain(one)
           && one.direction() == Direction.OUTGOING
           && one.state() == State.ASKED
@@ -410,8 +405,6 @@ final class AgreementExchange {
     } else if (isPlain(sent) || sent.amends()) {
       return sent.granted() && !answer.granted() ? sent : answer;
     }
-    return sent.answered(answer.state())
-        .withTerms(answer.terms())
-        .withNote(Agreement.EXCHANGED, "yes");
+    return sent.answered(answer.state()).withTerms(answer.terms());
   }
 }

@@ -125,7 +125,5 @@ final class LargeRequestsIT {
       assertThat(twenty(() -> caller.call("cloudy.node", path, body)))
           .allMatch(it -> it.matches("40[03] .+"));
     }
-    assertThat(twenty(() -> caller.call("copies", "/ask", body)))
-        .allMatch(it -> it.startsWith("400"));
   }
 }

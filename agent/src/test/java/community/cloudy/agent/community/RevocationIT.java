@@ -197,8 +197,9 @@ final class RevocationIT {
   }
 
   private void copyToBarn() {
-    until("attic", "Room for copies", "services", "--type", "copies");
-    run("attic", "copies", "ask", "barn", "800m");
+    await("attic")
+        .atMost(Duration.ofMinutes(3))
+        .untilAsserted(() -> run("attic", "copies", "ask", "barn", "800m"));
     run("barn", "copies", "allow", "attic", "800m");
     assertThat(run("attic", "copies", "now")).contains("barn: has copies of all backups");
   }

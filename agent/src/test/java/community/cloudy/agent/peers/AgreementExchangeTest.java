@@ -38,7 +38,7 @@ final class AgreementExchangeTest implements AgreementExchange.Owner, AgreementH
   private OwnRequests attic;
   private AgreementExchange exchange;
   private Agreement request;
-  private boolean isOlder;
+  private boolean isUnreachable;
   private long nanos;
   private final AgreementConfirmations confirmations =
       new AgreementConfirmations(InstantSource.system(), () -> nanos);
@@ -58,8 +58,8 @@ final class AgreementExchangeTest implements AgreementExchange.Owner, AgreementH
             confirmations,
             (node, path, body) -> {
               assertThat(path).isEqualTo(AgreementExchange.SUBJECT_PATH);
-              if (isOlder) {
-                throw new IOException("404");
+              if (isUnreachable) {
+                throw new IOException("no route");
               }
               return theirs.answer(ATTIC, body).orElseThrow(IOException::new);
             });
@@ -134,11 +134,11 @@ final class AgreementExchangeTest implements AgreementExchange.Owner, AgreementH
     exchange.confirm();
     assertThat(state()).contains(Health.State.OK);
 
-    isOlder = true;
+    isUnreachable = true;
     exchange.confirm();
     assertThat(state()).contains(Health.State.UNKNOWN);
 
-    isOlder = false;
+    isUnreachable = false;
     end(INCOMING);
     exchange.confirm();
     assertThat(state()).contains(Health.State.UNKNOWN);
@@ -189,16 +189,10 @@ final class AgreementExchangeTest implements AgreementExchange.Owner, AgreementH
   }
 
   @Test
-  void anOlderProtocolCountsUntilTheOtherNodeIsUpgraded() {
-    isOlder = true;
-    assertThat(attic.askNow(request)).isFalse();
+  void aGrantThatWasImportedByNameAloneHolds() {
     cellar.grant(Agreement.incoming("shelf", "attic", "", "books").withTerms(request.terms()));
-    attic.takeOlderAnswer(request.with(State.GRANTED));
+    assertThat(attic.askNow(request)).isTrue();
     bothHave("GRANTED 1g");
-    isOlder = false;
-    bothHave("GRANTED 1g");
-    attic.takeOlderAnswer(request.with(State.REFUSED));
-    assertThat(attic.all()).allMatch(Agreement::granted);
   }
 
   @Test

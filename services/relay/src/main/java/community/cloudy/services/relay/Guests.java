@@ -2,7 +2,6 @@ package community.cloudy.services.relay;
 
 import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.Service;
-import community.cloudy.services.relay.compat.OlderRelay;
 import community.cloudy.services.spi.Catalogue;
 import community.cloudy.services.spi.Labels;
 import community.cloudy.services.spi.ModuleContext;
@@ -55,11 +54,7 @@ final class Guests {
   }
 
   /** Only files of older releases have decisions. */
-  record Kept(
-      List<OlderRelay.Decision> allowed,
-      List<OlderRelay.Decision> refused,
-      String month,
-      Map<String, Long> bytes) {}
+  record Kept(List<Word> allowed, List<Word> refused, String month, Map<String, Long> bytes) {}
 
   enum State {
     /** The owner has not answered. */
@@ -91,7 +86,13 @@ final class Guests {
             Kept.class,
             new Kept(List.of(), List.of(), "", Map.of()));
     agreements = Agreements.of(context);
-    new OlderRelay(agreements).importAll(kept.get().allowed(), kept.get().refused());
+    agreements.importAll(
+        Stream.concat(
+                kept.get().allowed().stream()
+                    .map(it -> it.agreement().with(Agreement.State.GRANTED)),
+                kept.get().refused().stream()
+                    .map(it -> it.agreement().with(Agreement.State.REFUSED)))
+            .toList());
     try {
       kept.change(now -> new Kept(List.of(), List.of(), now.month(), now.bytes()));
     } catch (ServiceException e) {

@@ -5,7 +5,6 @@ import community.cloudy.gossip.discovery.Announcement;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
-import community.cloudy.services.relay.compat.OlderRelay;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.ProcessSpec;
 import community.cloudy.services.spi.Relays;
@@ -175,7 +174,6 @@ final class Relay implements ServiceInstance<RelaySettings>, AgreementHandler, S
 
   /** Has HAProxy lead what is agreed, and nothing else; also one that has begun anew. */
   private synchronized void follow() {
-    new OlderRelay(Agreements.of(context)).takeRequests(guests.wishes());
     try {
       Map<String, Integer> places = haproxy.places();
       count(places);

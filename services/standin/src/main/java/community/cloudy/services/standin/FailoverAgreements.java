@@ -5,7 +5,7 @@ import community.cloudy.services.spi.carry.Delegation;
 import community.cloudy.services.spi.peer.Agreement;
 import community.cloudy.services.spi.peer.Agreements;
 import community.cloudy.services.spi.peer.OwnRequests;
-import community.cloudy.services.standin.compat.OlderFailover;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,10 +15,6 @@ import java.util.Optional;
 record FailoverAgreements(Agreements store, ModuleContext context) {
   OwnRequests own() {
     return new OwnRequests(store, Delegation.MODULE);
-  }
-
-  OlderFailover older() {
-    return new OlderFailover(own());
   }
 
   private boolean isPrimary(FailoverState state) {
@@ -36,6 +32,20 @@ record FailoverAgreements(Agreements store, ModuleContext context) {
             ? Agreement.outgoing(Delegation.MODULE, other.node(), key, terms.app())
             : Agreement.incoming(Delegation.MODULE, other.node(), key, terms.app()))
         .withNote(Agreement.DETAIL, terms.file());
+  }
+
+  /** Imports the consent that older releases stored in the standby's state alone. */
+  void importConsent(FailoverState state) {
+    Agreement request = of(state);
+    Agreement.State answer =
+        switch (state.place().consent()) {
+          case ASKED -> Agreement.State.ASKED;
+          case YES -> Agreement.State.GRANTED;
+          case NO -> Agreement.State.REFUSED;
+          case KEPT -> Agreement.State.ENDED;
+        };
+    store.importAll(List.of(request.with(answer)));
+    store.update(request, it -> it.withNote(Agreement.DETAIL, request.note(Agreement.DETAIL)));
   }
 
   /** A new request inherits no consent. */

@@ -91,7 +91,7 @@ final class FailoverControllers {
     for (FailoverController controller : all()) {
       FailoverState state = controller.state();
       if (!ended.get().imported() && !controller.isPrimary()) {
-        agreements.older().importDecision(agreements.of(state), state.place().consent().name());
+        agreements.importConsent(state);
       }
       agreements.resume(state);
       controller.stateStore().change(agreements::applyTo);

@@ -144,7 +144,10 @@ final class StandIn implements ServiceInstance<StandInSettings>, Mover, Agreemen
     do {
       controller.stateStore().change(controllers.agreements()::applyTo);
       peerHeartbeat.poll();
-      followStatus(controller);
+      if (!controller.isPrimary()
+          && controller.state().place().consent() == FailoverState.Consent.KEPT) {
+        controllers.agreements().end(controller.state());
+      }
       if (!controller.isPrimary() && controller.phase() == FailoverState.Phase.STARTS) {
         // The access rules must be in force before the app starts.
         updateProxy(true);
@@ -156,21 +159,6 @@ final class StandIn implements ServiceInstance<StandInSettings>, Mover, Agreemen
       }
       publishing.schedule();
     } while (peerHeartbeat.notifyIfChanged() && !controller.isEnded() && !isClosed);
-  }
-
-  private void followStatus(FailoverController controller) {
-    FailoverAgreements agreements = controllers.agreements();
-    if (controller.isPrimary()) {
-      controller
-          .peerStatus()
-          .ifPresent(
-              peer ->
-                  agreements
-                      .older()
-                      .takeAnswer(agreements.of(controller.state()), peer.consent().name()));
-    } else if (controller.state().place().consent() == FailoverState.Consent.KEPT) {
-      agreements.end(controller.state());
-    }
   }
 
   private void onPeerChanged(String node, String id) {

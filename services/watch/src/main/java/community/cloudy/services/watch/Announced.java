@@ -47,7 +47,7 @@ final class Announced {
    * @param key the fingerprint of its own
    * @param watchers all whom it asks, in the order in which they are to send
    * @param sealed its addresses, a line each
-   * @param language of its alerts; empty from older releases
+   * @param language of its alerts; empty in what older releases stored
    */
   record Request(String node, String key, List<String> watchers, String sealed, String language) {
     Agreement agreement() {

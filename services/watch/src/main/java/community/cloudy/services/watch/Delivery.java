@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 /** What became of a watcher's test message to the owner of a node. */
 @Doc(name = "WatchDelivery")
 enum Delivery {
-  /** None was sent yet, or the watcher is of an earlier release. */
+  /** None was sent yet. */
   UNTESTED,
   /** The server of each address has accepted it. */
   ACCEPTED,

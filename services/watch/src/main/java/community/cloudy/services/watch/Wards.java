@@ -2,8 +2,9 @@ package community.cloudy.services.watch;
 
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.json.StateFile;
+import community.cloudy.services.spi.peer.Agreement;
+import community.cloudy.services.spi.peer.Agreements;
 import community.cloudy.services.watch.Announced.Request;
-import community.cloudy.services.watch.compat.OlderWatch;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -46,12 +47,19 @@ final class Wards {
     }
   }
 
-  /** Only files of older releases have words. */
-  record Kept(List<OlderWatch.Decision> words, Map<String, Ward> wards) {}
+  record Decision(String node, String key, boolean yes) {
+    Agreement agreement() {
+      return Agreement.incoming(Announced.WATCH, node, key, "")
+          .with(yes ? Agreement.State.GRANTED : Agreement.State.REFUSED);
+    }
+  }
 
-  Wards(Path folder, OlderWatch older) {
+  /** Only files of older releases have words. */
+  record Kept(List<Decision> words, Map<String, Ward> wards) {}
+
+  Wards(Path folder, Agreements agreements) {
     kept = new StateFile<>(folder.resolve("wards.json"), Kept.class, new Kept(List.of(), Map.of()));
-    older.importAll(kept.get().words());
+    agreements.importAll(kept.get().words().stream().map(Decision::agreement).toList());
     try {
       kept.change(now -> new Kept(List.of(), now.wards()));
     } catch (ServiceException e) {

@@ -22,7 +22,6 @@ import community.cloudy.services.spi.peer.Agreements;
 import community.cloudy.services.spi.peer.OwnRequests;
 import community.cloudy.services.watch.Announced.Request;
 import community.cloudy.services.watch.Wards.Ward;
-import community.cloudy.services.watch.compat.OlderWatch;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,7 +46,6 @@ final class Watch implements ServiceInstance<WatchSettings>, AgreementHandler {
   private final Seal seal;
   private final Agreements agreements;
   private final OwnRequests own;
-  private final OlderWatch older;
   private final Wards wards;
   private final Vigil vigil;
   private final Map<String, Integer> unasked = new HashMap<>();
@@ -84,8 +82,7 @@ final class Watch implements ServiceInstance<WatchSettings>, AgreementHandler {
     seal = Seal.in(context.folder());
     agreements = Agreements.of(context);
     own = new OwnRequests(agreements, Announced.WATCH);
-    older = new OlderWatch(own);
-    wards = new Wards(context.folder(), older);
+    wards = new Wards(context.folder(), agreements);
     vigil = new Vigil(context, wards, seal, new Routes(tracer));
     refresh();
   }
@@ -196,10 +193,6 @@ final class Watch implements ServiceInstance<WatchSettings>, AgreementHandler {
     Watching now = watching(services);
     own.followSettings(
         settings.watchers().stream().map(it -> own.to(it, "")).toList(), any -> false);
-    older.takeRequests(addressed().map(Request::agreement).toList());
-    now.watchers().stream()
-        .filter(it -> it.answer() != Requests.Answer.ABSENT)
-        .forEach(it -> older.takeAnswer(it.node(), it.answer() == Requests.Answer.WATCHES));
     long watchers =
         now.watchers().stream().filter(it -> it.answer() == Requests.Answer.WATCHES).count();
     Status next =

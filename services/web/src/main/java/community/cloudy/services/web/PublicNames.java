@@ -59,16 +59,6 @@ record PublicNames(ModuleContext context, WebFolders folders, OutsideSettings se
             .flatMap(relay -> settings.all().stream().map(name -> own.to(relay, name)))
             .toList();
     own.followSettings(wanted, Agreement::granted);
-    for (Agreement one : wanted) {
-      relays().stream()
-          .filter(it -> it.node().equals(one.node()))
-          .map(
-              it ->
-                  Relays.leads(it, context.node(), one.subject())
-                      ? one.with(Agreement.State.GRANTED)
-                      : one)
-          .forEach(own::takeOlderAnswer);
-    }
   }
 
   OutsideState state() {

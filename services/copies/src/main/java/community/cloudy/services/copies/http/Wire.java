@@ -11,14 +11,8 @@ public final class Wire {
   /** The field with its signature of {@link #signed}. */
   public static final String SIGNATURE = "cloudy-signature";
 
-  /** The field with the key of a node that asks for room. */
-  public static final String NODE_KEY = "cloudy-node-key";
-
   /** Where a store tells the word that must be in all that is signed for it. */
   public static final String NONCE = "/nonce";
-
-  /** Where room is asked for. */
-  public static final String ASK = "/ask";
 
   /** Where an owner learns how much room there is. */
   public static final String STATE = "/state";
@@ -40,11 +34,6 @@ public final class Wire {
    */
   public static String signed(String store, String nonce, String method, String target) {
     return "cloudy copies\n" + store + "\n" + nonce + "\n" + method + " " + target;
-  }
-
-  /** Returns what a node signs to ask for room. */
-  public static String request(String store, String nonce, String node, String access, long room) {
-    return String.join("\n", store, nonce, node, access, Long.toString(room));
   }
 
   /** Tells whether it is a file with contents of copies: both sides count these as served. */

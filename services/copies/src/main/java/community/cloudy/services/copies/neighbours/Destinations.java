@@ -3,7 +3,6 @@ package community.cloudy.services.copies.neighbours;
 import community.cloudy.base.Message;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.PathTrouble;
-import community.cloudy.services.copies.compat.SignedRequest;
 import community.cloudy.services.copies.keys.Sheet.Place;
 import community.cloudy.services.copies.neighbours.Ledger.Neighbour;
 import community.cloudy.services.copies.store.DiskStore;
@@ -74,7 +73,7 @@ final class Destinations {
                     new ServiceException(
                         Code.NOT_FOUND, Message.of("node-offers-no-space", called)));
     String node = neighbour.node();
-    requests.ask(node, room, () -> askOlder(neighbour, room));
+    requests.ask(node, room);
     Ledger unused = ledger.change(all -> all.find(node).isPresent() ? all : all.with(neighbour));
     context.changed();
   }
@@ -128,14 +127,6 @@ final class Destinations {
       long unused = store.used();
     } catch (IOException e) {
       throw new ServiceException(Code.FAILED, Message.of("part-destination-unusable", at, e), e);
-    }
-  }
-
-  private void askOlder(Neighbour neighbour, long room) {
-    try (Session session = sessions.open(neighbour)) {
-      session.remote().ask(context.node(), room, request -> SignedRequest.sign(request, context));
-    } catch (IOException e) {
-      throw new ServiceException(Code.UNAVAILABLE, Message.of("not-asked", neighbour.node(), e), e);
     }
   }
 }

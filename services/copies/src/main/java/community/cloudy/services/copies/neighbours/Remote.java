@@ -13,7 +13,6 @@ import community.cloudy.services.spi.peer.Peers;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -119,31 +118,6 @@ final class Remote implements AutoCloseable {
     }
   }
 
-  /** Signs a request for room with the node's key, and returns the key and the signature. */
-  interface Signer {
-    /** Returns the fields of the head that prove who asks. */
-    Map<String, String> sign(byte[] request);
-  }
-
-  /** Asks for room; throws the neighbour's reason if it takes no request. */
-  void ask(String self, long room, Signer signer) throws IOException {
-    Answer answer =
-        withNonce(
-            Optional.empty(),
-            (word, none) -> {
-              byte[] request =
-                  Wire.request(node, word, self, access.id(), room)
-                      .getBytes(StandardCharsets.UTF_8);
-              Sent content = new Sent(new ByteArrayInputStream(request), request.length);
-              return new Call("POST", Wire.ASK, signer.sign(request), Optional.of(content));
-            });
-    try (answer) {
-      if (answer.status() != 200) {
-        throw new IOException(answer.text());
-      }
-    }
-  }
-
   /** Asks how much room there is. */
   Terms terms() throws IOException {
     try (Answer answer = call("GET", Wire.STATE, Map.of(), Optional.empty())) {
@@ -170,7 +144,6 @@ final class Remote implements AutoCloseable {
     }
   }
 
-  /** Neighbours with an older version say nothing of it. */
   private static Map<String, Long> leaving(JsonNode days) {
     Map<String, Long> leaving = new TreeMap<>();
     for (Map.Entry<String, JsonNode> day : days.properties()) {

@@ -1,5 +1,6 @@
 package community.cloudy.services.copies.neighbours;
 
+import community.cloudy.base.Message;
 import community.cloudy.services.copies.http.Wire;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.peer.Agreement;
@@ -21,26 +22,20 @@ record RoomRequests(OwnRequests own, OwnKey key) {
     return own.to(node, Wire.subject(access)).withNote(Agreement.DETAIL, access);
   }
 
-  /** Asks, by {@code older} if the exchange is not answered. If that throws, no request stays. */
-  void ask(String node, long room, Runnable older) {
+  /** Asks; throws {@link ServiceException} unless the node has the request, and none stays then. */
+  void ask(String node, long room) {
     Agreement request = to(node).withTerms(room > 0 ? Map.of("room", Values.size(room)) : Map.of());
     Agreements store = own.store();
     Optional<Agreement> before = store.find(request);
-    if (own.askNow(request)) {
-      if (before.filter(Agreement::open).isEmpty()
-          && store.find(request).filter(Agreement::granted).isPresent()) {
-        // The neighbour still had a grant, perhaps of another size.
-        own.askNow(request);
-      }
-      return;
-    }
-    // The older protocol does not tell what becomes of new terms.
-    store.find(request.amendment()).ifPresent(store::remove);
-    try {
-      older.run();
-    } catch (ServiceException e) {
+    if (!own.askNow(request)) {
+      store.find(request.amendment()).ifPresent(store::remove);
       before.ifPresentOrElse(store::put, () -> store.find(request).ifPresent(store::remove));
-      throw e;
+      throw new ServiceException(
+          ServiceException.Code.UNAVAILABLE, Message.of("copies-request-not-taken", node));
+    } else if (before.filter(Agreement::open).isEmpty()
+        && store.find(request).filter(Agreement::granted).isPresent()) {
+      // The neighbour still had a grant, perhaps of another size.
+      own.askNow(request);
     }
   }
 
@@ -55,11 +50,6 @@ record RoomRequests(OwnRequests own, OwnKey key) {
 
   void end(String node) {
     own.all().stream().filter(it -> it.node().equals(node)).forEach(own.store()::end);
-  }
-
-  /** Takes what a store says at a visit, which is the only answer of an older release. */
-  void takeOlderAnswer(String node, Terms terms) {
-    own.takeOlderAnswer(terms.of(to(node)));
   }
 
   /** Makes agreements for neighbours that have none, and forgets those for another recovery key. */

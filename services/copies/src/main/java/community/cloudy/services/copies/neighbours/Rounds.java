@@ -164,7 +164,6 @@ final class Rounds {
   private Visited visit(String node, Session session) throws IOException {
     Terms terms = session.remote().terms();
     sessions.note(node, it -> it.with(terms));
-    requests.takeOlderAnswer(node, terms);
     if (terms.said() != Terms.Said.YES) {
       return new Visited(
           terms.said() == Terms.Said.WAITS

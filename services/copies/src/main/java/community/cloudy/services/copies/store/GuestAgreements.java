@@ -123,7 +123,9 @@ final class GuestAgreements {
     return store.outgoing(Store.MODULE, node, "").key();
   }
 
-  /** Stores a request of the older protocol if it is a member's, and tells whether it is. */
+  /**
+   * Imports a request that an older release stored if it is a member's, and tells whether it is.
+   */
   boolean takeOlder(Request request) {
     if (!pinnedKey(request.node()).equals(request.key()) || asked().count() >= MOST_REQUESTS) {
       return false;

@@ -20,12 +20,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Whose backups are here, and requests that anybody may have sent. Thread-safe. */
+/** Whose backups are here, and the unverified requests that older releases stored. Thread-safe. */
 final class Guests {
-  private static final int MOST_REQUESTS = 50;
-  // Whoever reaches the port can ask; they must not keep the community's nodes from doing so.
-  private static final int MOST_STRANGERS = 10;
-
   private final StateFile<Book> book;
   private final Path folder;
   private final InstantSource clock;
@@ -64,23 +60,6 @@ final class Guests {
   /** Returns whose copies a key is for. */
   Optional<Guest> byAccess(String access) {
     return guests().stream().filter(guest -> guest.access().equals(access)).findFirst();
-  }
-
-  /** Notes a request; the last one of a key counts. Tells whether there was room for it. */
-  boolean ask(Request request) {
-    Predicate<Request> same = one -> one.access().equals(request.access());
-    Book now =
-        book.change(
-            before -> {
-              List<Request> others = new ArrayList<>(before.requests());
-              others.removeIf(same);
-              long alike = others.stream().filter(it -> it.known() == request.known()).count();
-              if (alike < (request.known() ? MOST_REQUESTS : MOST_STRANGERS)) {
-                others.add(request);
-              }
-              return new Book(before.guests(), others, before.imported());
-            });
-    return now.requests().stream().anyMatch(same);
   }
 
   /** Adds or replaces a guest. */

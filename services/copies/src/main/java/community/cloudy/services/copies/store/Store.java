@@ -2,8 +2,6 @@ package community.cloudy.services.copies.store;
 
 import community.cloudy.base.Message;
 import community.cloudy.containers.backup.DiskFloor;
-import community.cloudy.gossip.discovery.NodeKey;
-import community.cloudy.services.copies.compat.SignedRequest;
 import community.cloudy.services.copies.http.Wire;
 import community.cloudy.services.copies.settings.OfferSettings;
 import community.cloudy.services.spi.ModuleContext;
@@ -38,7 +36,7 @@ import java.util.stream.Collectors;
  * <p>Guests are known by a key that signs each request.
  */
 public final class Store implements AutoCloseable {
-  /** The module's id, under which nodes sign requests. */
+  /** The module's id. */
   public static final String MODULE = "copies";
 
   /** The room of an agreement that names none. */
@@ -111,7 +109,6 @@ public final class Store implements AutoCloseable {
     switch (target) {
       case "/" -> exchange.answer(200, "Copies of neighbours are kept here.\n");
       case Wire.NONCE -> exchange.answer(200, nonce.word());
-      case Wire.ASK -> ask(exchange);
       default -> {
         String access = exchange.field(Wire.ACCESS).orElse("");
         if (!nonce.isIn(exchange, access)) {
@@ -209,37 +206,9 @@ public final class Store implements AutoCloseable {
     return LocalDate.ofInstant(context.clock().instant(), ZoneId.systemDefault());
   }
 
-  private void ask(Exchange exchange) throws IOException {
-    Optional<SignedRequest> signed = SignedRequest.read(exchange, MODULE, context);
-    if (signed.isEmpty() || offered() == 0) {
-      exchange.answer(400, signed.isPresent() ? "offers no room" : "could not read the request");
-    } else if (!signed.get().nonce().equals(nonce.word())) {
-      exchange.answer(401, nonce.word());
-    } else {
-      SignedRequest it = signed.get();
-      Request request =
-          new Request(
-              it.node(),
-              it.key().fingerprint(),
-              isKnown(it.node(), it.key()),
-              it.access(),
-              it.room(),
-              context.clock().instant());
-      boolean noted = agreements.takeOlder(request) || guests.ask(request);
-      context.changed();
-      exchange.answer(noted ? 200 : 503, noted ? "" : "too many ask there");
-    }
-  }
-
   /** Returns a member's request as it is to be stored; empty if it cannot be taken. */
   public Optional<Agreement> admit(Agreement request) {
     return agreements.admit(request).filter(any -> offered() > 0);
-  }
-
-  /** Tells whether the community knows a node by that key. */
-  private boolean isKnown(String node, NodeKey key) {
-    return context.catalogue().of(node).stream()
-        .anyMatch(service -> service.node().equals(node) && service.key().equals(Optional.of(key)));
   }
 
   /** Returns who has room here. */

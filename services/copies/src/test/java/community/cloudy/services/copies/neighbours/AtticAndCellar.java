@@ -22,6 +22,8 @@ import community.cloudy.services.spi.Resource.Work;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.TestCatalogue;
 import community.cloudy.services.spi.TestContext;
+import community.cloudy.services.spi.peer.Agreement;
+import community.cloudy.services.spi.peer.Agreements;
 import community.cloudy.services.spi.settings.Size;
 import community.cloudy.services.spi.settings.Times;
 import java.io.ByteArrayInputStream;
@@ -72,6 +74,18 @@ abstract class AtticAndCellar {
     store = new Store(offer(List.of()), cellar);
     copies = new OwnCopies(own(Optional.empty()), attic);
     catalogue.set(List.of(announced()));
+    Agreements.of(attic).deliverBy(this::deliver);
+  }
+
+  /** Does what the nodes' exchange of agreements would, without bringing an answer back. */
+  private boolean deliver(Agreement sent) {
+    Optional<Agreement> admitted =
+        store.admit(
+            Agreement.incoming(sent.kind(), "attic", attic.key().fingerprint(), sent.subject())
+                .withTerms(sent.terms())
+                .withNote(Agreement.DETAIL, sent.note(Agreement.DETAIL)));
+    admitted.ifPresent(Agreements.of(cellar)::putIfAbsent);
+    return admitted.isPresent();
   }
 
   TestContext context(String node) throws IOException {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.services.copies.store.Store;
 import community.cloudy.services.spi.ServiceException;
+import community.cloudy.services.spi.peer.Agreements;
 import community.cloudy.services.spi.settings.Size;
 import community.cloudy.services.spi.settings.Times;
 import java.io.IOException;
@@ -29,6 +30,16 @@ import org.junit.jupiter.api.Timeout;
 /** The attic's copies in the cellar, by the real restic. */
 @Timeout(300)
 final class NeighboursIT extends AtticAndCellar {
+  @Test
+  void aRequestThatDoesNotArriveLeavesNothing() {
+    Agreements.of(attic).deliverBy(any -> false);
+
+    assertThatThrownBy(() -> copies.ask("cellar", 0)).hasMessageContaining("its peer port open");
+
+    assertThat(Agreements.of(attic).all()).isEmpty();
+    assertThat(copies.view().neighbours()).isEmpty();
+  }
+
   @Test
   void theNeighbourAgreesOnceAndThePaperReadsAllAgain() throws Exception {
     byte[] photos = photos(3 * MIB);

@@ -53,7 +53,7 @@ final class GuestAgreementsTest {
   }
 
   @Test
-  void theOlderProtocolAsksForNewTermsOnlyWithThePinnedKey() {
+  void aStoredRequestAsksForNewTermsOnlyWithThePinnedKey() {
     assertThat(
             agreements.takeOlder(
                 new Request("attic", "b".repeat(64), false, ACCESS, 1, Instant.EPOCH)))

@@ -41,9 +41,6 @@ public record Agreement(
   /** The note that goes with a request for the other node's module, such as a public key. */
   public static final String DETAIL = "detail";
 
-  /** The note that the other node answered the last exchange, so older protocols are ignored. */
-  public static final String EXCHANGED = "exchanged";
-
   /** The note that the other node closed it, and so may open it again. */
   public static final String CLOSED_THERE = "closed_there";
 

@@ -19,8 +19,7 @@ public interface AgreementHandler {
   /**
    * Checks a request that another node's {@link OwnRequests} sends or repeats.
    *
-   * @return it as it is to be stored; empty if the module cannot take it now, or has a protocol of
-   *     its own
+   * @return it as it is to be stored; empty if the module cannot take it now
    */
   default Optional<Agreement> admit(Agreement request) {
     return Optional.empty();

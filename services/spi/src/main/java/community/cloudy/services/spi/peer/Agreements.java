@@ -24,13 +24,9 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The node's store of agreements. Those with a revoked node are ended. Thread-safe. */
 public final class Agreements {
-  private static final Logger log = LoggerFactory.getLogger(Agreements.class);
-
   /** Beyond this many, the oldest refused and ended ones are forgotten. */
   private static final int MOST_CLOSED = 1000;
 
@@ -237,42 +233,6 @@ public final class Agreements {
                               && (it.state() == State.ASKED || (it.granted() && !old.granted())));
                   addIfAbsent(all, old);
                 }));
-  }
-
-  /** Sets the unanswered incoming requests of a module with its own protocol. Decisions stay. */
-  public void setRequests(String kind, List<Agreement> requests) {
-    replace(
-        it ->
-            it.kind().equals(kind)
-                && it.direction() == Direction.INCOMING
-                && !it.notes().containsKey(Agreement.REQUEST_ID)
-                && (it.state() == State.ASKED || it.notes().containsKey(Agreement.AUTOMATIC)),
-        requests);
-  }
-
-  /** Sets all of a kind and direction, whose states follow from a module's own protocol. */
-  public void setAll(String kind, Direction direction, List<Agreement> current) {
-    replace(
-        it ->
-            it.kind().equals(kind)
-                && it.direction() == direction
-                && !it.notes().containsKey(Agreement.END_OWED),
-        current);
-  }
-
-  /** No decision is lost if this fails, so a full disk does not stop the module. */
-  private void replace(Predicate<Agreement> old, List<Agreement> current) {
-    try {
-      if (!current.isEmpty() || stored().stream().anyMatch(old)) {
-        change(
-            all -> {
-              all.removeIf(it -> old.test(it) && !current.contains(it));
-              current.forEach(it -> addIfAbsent(all, it));
-            });
-      }
-    } catch (ServiceException e) {
-      log.debug("The list of agreements is behind reason={}", e.getMessage());
-    }
   }
 
   private static void addIfAbsent(List<Agreement> all, Agreement one) {

@@ -47,9 +47,7 @@ public record OwnRequests(Agreements store, String kind) {
     }
     Agreement asked =
         (granted.isPresent() ? request.amendment() : request)
-            .withNote(Agreement.REQUEST_ID, UUID.randomUUID().toString())
-            .withNote(
-                Agreement.EXCHANGED, store.find(request).orElse(request).note(Agreement.EXCHANGED));
+            .withNote(Agreement.REQUEST_ID, UUID.randomUUID().toString());
     store.put(asked);
     return asked;
   }
@@ -118,19 +116,5 @@ public record OwnRequests(Agreements store, String kind) {
         .filter(it -> it.node().equals(request.node()) && it.subject().equals(request.subject()))
         .findFirst()
         .orElse(request);
-  }
-
-  /** Takes an answer by an older protocol, unless the nodes exchange that agreement. */
-  public void takeOlderAnswer(Agreement answer) {
-    try {
-      store.update(
-          answer,
-          it ->
-              it.pursued() && !it.notes().containsKey(Agreement.EXCHANGED)
-                  ? it.answered(answer.state()).withTerms(answer.terms())
-                  : it);
-    } catch (ServiceException e) {
-      log.debug("An answer is not stored kind={} reason={}", kind, e.getMessage());
-    }
   }
 }

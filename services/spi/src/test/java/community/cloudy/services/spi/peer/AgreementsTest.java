@@ -49,19 +49,9 @@ final class AgreementsTest {
   }
 
   @Test
-  void requestsComeAndGoButDecisionsStay() {
-    store().setRequests("watch", List.of(ASKED));
-    store().setRequests("watch", List.of());
-    assertThat(store().all()).isEmpty();
-    store().put(ASKED.with(State.REFUSED));
-    store().setRequests("watch", List.of(ASKED));
-    assertThat(store().all()).containsExactly(ASKED.with(State.REFUSED));
-  }
-
-  @Test
   void aDamagedFileIsNamedAndKept() throws IOException {
     Path file = Files.writeString(folder.resolve("agreements.json"), "{\"agreements\": [");
-    store().setRequests("watch", List.of(ASKED));
+    assertThatThrownBy(() -> store().put(ASKED)).hasMessageContaining("agreements.json");
     assertThatThrownBy(() -> store().allows("watch", CELLAR))
         .hasMessageContaining("agreements.json");
     assertThat(file).hasContent("{\"agreements\": [");

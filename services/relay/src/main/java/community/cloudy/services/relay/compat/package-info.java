@@ -1,2 +1,0 @@
-/** Consent as older releases store and send it, translated into agreements. */
-package community.cloudy.services.relay.compat;
