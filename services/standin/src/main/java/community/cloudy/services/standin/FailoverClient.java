@@ -166,13 +166,6 @@ record FailoverClient(ModuleContext context, Seal seal, PeerClient http) {
               "offset",
               Long.toString(offset));
       PeerResponse content = client.open(at, FailoverProtocol.PIECE, asked);
-      try {
-        // An older release sends all of it.
-        content.skipNBytes(content.length() == piece.size() ? offset : 0);
-      } catch (IOException e) {
-        content.close();
-        throw e;
-      }
       if (offset == 0) {
         client.context().tally().got(Tally.Kind.BYTES, at.node(), piece.size());
       }

@@ -19,7 +19,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -35,7 +34,7 @@ final class FailoverProtocol {
   /** The attribute with the key for which status messages are encrypted. */
   static final String SEAL = "seal";
 
-  /** The attribute of a node that takes accounts and single sign-on with an app. */
+  /** The attribute without which the last release refuses a standby for single sign-on. */
   static final String LOGINS = "logins";
 
   /** Only notifies the peer that there is a new status to fetch. */
@@ -59,7 +58,7 @@ final class FailoverProtocol {
           .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
           .build();
 
-  /** What the messages and files of older releases lack. */
+  /** What the files of older releases lack. */
   private static final Map<String, Object> ADDED =
       Map.of(
           "/terms/names/logins",
@@ -71,11 +70,7 @@ final class FailoverProtocol {
           "/proof/held",
           FailoverState.Replica.NONE,
           "/proof/names",
-          "",
-          "/transfer",
-          "",
-          "/readiness",
-          FailoverRehearsal.Report.NONE);
+          "");
 
   private FailoverProtocol() {}
 
@@ -91,11 +86,9 @@ final class FailoverProtocol {
     JsonNode tree = JSON.readTree(json);
     ADDED.forEach(
         (pointer, value) -> {
-          for (String prefix : List.of("", "/pact")) {
-            JsonPointer at = JsonPointer.compile(prefix + pointer);
-            if (tree.at(at.head()) instanceof ObjectNode parent) {
-              parent.putIfAbsent(at.last().getMatchingProperty(), JSON.valueToTree(value));
-            }
+          JsonPointer at = JsonPointer.compile(pointer);
+          if (tree.at(at.head()) instanceof ObjectNode parent) {
+            parent.putIfAbsent(at.last().getMatchingProperty(), JSON.valueToTree(value));
           }
         });
     return Optional.ofNullable(JSON.treeToValue(tree, type))

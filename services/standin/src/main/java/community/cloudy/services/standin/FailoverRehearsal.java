@@ -40,14 +40,14 @@ final class FailoverRehearsal {
   /**
    * The readiness that the standby reports to the primary, as JSON with these keys.
    *
-   * @param supported false from older releases, which only start the replica
+   * @param supported true; without it, a primary of the last release sends no accounts
    * @param current whether the present version, names and accounts have been rehearsed
    * @param blocker why people could not use the app; empty if no reason is known
    * @param link where the owner can promote the standby; empty without HTTPS
    */
   record Report(boolean supported, boolean current, String blocker, String link) {
     private static final Pattern LINK = Pattern.compile("https://[a-z0-9.:-]{1,240}/");
-    static final Report NONE = new Report(false, false, "", "");
+    static final Report NONE = new Report(true, false, "", "");
 
     Report {
       blocker = Printable.cut(Printable.plain(blocker), 600);

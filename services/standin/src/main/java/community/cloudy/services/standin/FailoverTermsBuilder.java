@@ -45,13 +45,6 @@ record FailoverTermsBuilder(ModuleContext context) {
       all.add(new Obstacle(Message.of("standin-no-padlock").toString(), false));
     }
     Doorway.Logins logins = logins(app, sites, Doorway.Logins.NONE);
-    boolean isOlder =
-        FailoverProtocol.announced(context, neighbour)
-            .filter(it -> !it.offer().attributes().containsKey(FailoverProtocol.LOGINS))
-            .isPresent();
-    if (isOlder && !logins.issuer().isEmpty()) {
-      all.add(new Obstacle(Message.of("standin-older", neighbour).toString(), false));
-    }
     if (!FailoverTerms.Names.fit(sites)) {
       all.add(new Obstacle("It has too many web sites.", true));
     }
@@ -64,11 +57,7 @@ record FailoverTermsBuilder(ModuleContext context) {
           : new ServiceException(Code.CONFLICT, Message.of("standin-not-the-same", app, reasons));
     }
     if (!logins.equals(Doorway.Logins.NONE)) {
-      notes.add(
-          (isOlder
-                  ? Message.of("standin-accounts", neighbour)
-                  : Message.of("standin-accounts-sent", neighbour))
-              .toString());
+      notes.add(Message.of("standin-accounts-sent", neighbour).toString());
     }
     return notes;
   }
@@ -107,14 +96,14 @@ record FailoverTermsBuilder(ModuleContext context) {
     return context.doorway().map(proxy -> proxy.logins(app, sites, before)).orElse(before);
   }
 
-  /** Accounts go only to a standby that has agreed, and can use them. */
+  /** Accounts go only to a standby that has agreed. */
   private Doorway.Logins logins(FailoverController controller, List<Doorway.Site> sites) {
     FailoverTerms terms = controller.state().terms();
     Doorway.Logins logins = logins(terms.app(), sites, terms.names().logins());
     boolean takes =
         controller
             .lastPeerStatus()
-            .filter(it -> it.consent() == FailoverState.Consent.YES && it.readiness().supported())
+            .filter(it -> it.consent() == FailoverState.Consent.YES)
             .isPresent();
     return takes && terms.promise().accounts() ? logins : logins.withAccounts("");
   }

@@ -78,7 +78,7 @@ final class ReplicaPublisher {
    * rehearse it.
    */
   private static boolean lacksImageIds(PeerStatus theirs, Replica mine) {
-    return theirs.readiness().supported() && !theirs.held().copy().sameVersion(mine.copy());
+    return !theirs.held().copy().sameVersion(mine.copy());
   }
 
   /** The person who resolves a divergence needs to see what changed here. */

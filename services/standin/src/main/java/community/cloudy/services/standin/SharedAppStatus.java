@@ -39,8 +39,7 @@ record SharedAppStatus(
     @Doc("Backups on this node that keep what the running app lacks.") List<String> kept,
     @Sentence Optional<String> problem,
     @Doc("Whether writes are enabled after the outage without a password.") boolean writable,
-    @Doc("When the neighbour last rehearsed it with success; none from older releases.")
-        Optional<Instant> rehearsed,
+    @Doc("When the neighbour last rehearsed it with success.") Optional<Instant> rehearsed,
     @Doc("The neighbour's page for it, where the owner can take it over.") Optional<String> link,
     @Doc("The progress of the current replica transfer.") @Sentence Optional<String> transfer) {
 

@@ -1,8 +1,6 @@
 package community.cloudy.services.standin;
 
-import community.cloudy.base.Message;
 import community.cloudy.containers.backup.Parcel;
-import community.cloudy.services.spi.carry.Doorway;
 import community.cloudy.services.standin.RetryTracker.Kind;
 import community.cloudy.services.standin.SharedAppStatus.State;
 import java.util.Optional;
@@ -27,22 +25,11 @@ record StandbyReadiness(FailoverController controller) {
 
   /** Returns why it could not, with what to do. */
   Optional<String> blocker() {
-    FailoverTerms terms = controller.state().terms();
     Optional<String> onPrimary =
         controller.isPrimary()
             ? controller.retries().reason(Kind.ROUTING, Kind.REPLICATE, Kind.RUN)
             : controller.peerStatus().map(it -> it.readiness().blocker());
-    boolean needsUpdate =
-        terms.promise().writable()
-            || !terms.names().logins().issuer().isEmpty()
-            || terms.names().sites().stream().anyMatch(Doorway.Site::guarded);
-    String onStandby =
-        report().supported()
-            ? report().blocker()
-            : needsUpdate
-                ? Message.of("standin-older", controller.peerName()).toString()
-                : controller.lastPeerStatus().map(PeerStatus::problem).orElse("");
-    return Stream.concat(Stream.of(onStandby), onPrimary.stream())
+    return Stream.concat(Stream.of(report().blocker()), onPrimary.stream())
         .filter(it -> !it.isEmpty())
         .findFirst();
   }
@@ -80,10 +67,8 @@ record StandbyReadiness(FailoverController controller) {
   private boolean isCurrent(FailoverState standby) {
     Parcel.Copy newest = controller.state().held().copy();
     return standby.held().exists()
-        && (report().supported()
-            ? report().current()
-                && standby.held().copy().sameVersion(newest)
-                && standby.terms().names().equals(controller.state().terms().names())
-            : standby.proof().files().equals(newest.files()));
+        && report().current()
+        && standby.held().copy().sameVersion(newest)
+        && standby.terms().names().equals(controller.state().terms().names());
   }
 }

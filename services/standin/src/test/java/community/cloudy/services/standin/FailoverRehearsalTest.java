@@ -9,7 +9,6 @@ import community.cloudy.services.spi.carry.Doorway.Entry;
 import community.cloudy.services.standin.SharedAppStatus.State;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -112,21 +111,16 @@ final class FailoverRehearsalTest {
   }
 
   @Test
-  void aStandbyOfAnOlderReleaseIsReadyByItsTestStart() throws IOException {
-    JsonNode status =
-        new ObjectMapper().readTree(FailoverProtocol.write(cellar.controller.ownStatus("door")));
-    status.withObject("/pact/proof").retain("seconds", "at", "files");
-    for (String added :
-        List.of("readiness", "down", "logins", "rules", "imageIds", "writable", "accounts")) {
-      status.findParents(added).stream()
+  void theStateFileOfAnOlderReleaseIsRead() throws IOException {
+    JsonNode stored =
+        new ObjectMapper().readTree(FailoverProtocol.write(cellar.controller.state()));
+    stored.withObject("/proof").retain("seconds", "at", "files");
+    for (String added : List.of("logins", "rules", "imageIds", "writable", "accounts")) {
+      stored.findParents(added).stream()
           .filter(it -> !it.has("guarded"))
           .forEach(it -> ((ObjectNode) it).remove(added));
     }
-    attic.controller.onHeartbeat(
-        Optional.of(FailoverProtocol.read(status.toString(), PeerStatus.class)));
-    assertThat(SharedAppStatus.of(attic.controller).state()).isEqualTo(State.READY);
-    assertThat(SharedAppStatus.of(attic.controller).rehearsed()).isEmpty();
-    assertThat(FailoverProtocol.read(status.path("pact").toString(), FailoverState.class).held())
+    assertThat(FailoverProtocol.read(stored.toString(), FailoverState.class).held())
         .isEqualTo(cellar.controller.state().held());
   }
 }
