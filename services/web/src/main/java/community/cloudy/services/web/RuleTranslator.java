@@ -25,9 +25,7 @@ record RuleTranslator(People people, String node) {
   static final Allowed NOBODY =
       allowed(List.of(new AccountReference("nobody", AccountReference.NOBODY).text()), List.of());
 
-  /**
-   * Among the logins sent to a standby node, it says whose groups are meant. Older nodes ignore it.
-   */
+  /** Among the logins sent to a standby node, it says whose groups are meant. */
   static final String DIRECTORY = "+directory.";
 
   static final int MAX_SENT = 500;
@@ -115,7 +113,7 @@ record RuleTranslator(People people, String node) {
         groups);
   }
 
-  /** Reads that. Older nodes send bare logins, which admit nobody here. */
+  /** Reads that. Bare logins, as older releases stored them, admit nobody here. */
   static AccessRule received(Doorway.Site site) {
     String directory =
         site.logins().stream()

@@ -2,7 +2,6 @@ package community.cloudy.services.web;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.base.Message;
-import community.cloudy.services.spi.Catalogue;
 import community.cloudy.services.spi.Resource.Answer;
 import community.cloudy.services.spi.Resource.Call;
 import community.cloudy.services.spi.ServiceException;
@@ -17,14 +16,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 
 /**
  * What {@code cloudy web root} and {@code cloudy web sign} do, for who has no terminal. The root is
  * in its file at the admin's, and comes here only to sign.
  */
 final class Vouching {
-  private static final String LAST_WITHOUT_EXCLUSIONS = "2026.12.27.1137";
   private static final Duration LIFE = Duration.ofDays(5 * 365L);
 
   private Vouching() {}
@@ -53,13 +50,6 @@ final class Vouching {
   @Doc(name = "Vouched")
   record Vouched(String node, String name, Instant ends) {}
 
-  /** Tells whether every Cloudy node that is alive accepts a root that excludes public domains. */
-  static boolean allTakeExclusions(Catalogue catalogue) {
-    Map<String, String> releases = catalogue.tags("cloudy-release");
-    return catalogue.tags("cloudy").keySet().stream()
-        .allMatch(node -> releases.getOrDefault(node, "").compareTo(LAST_WITHOUT_EXCLUSIONS) > 0);
-  }
-
   static Answer create(WebInstance web, Call call) {
     NewRoot asked = call.as(NewRoot.class);
     String passphrase = asked.passphrase();
@@ -72,7 +62,7 @@ final class Vouching {
             web.settings().zone().text(),
             asked.name().strip(),
             web.context().clock().instant(),
-            allTakeExclusions(web.context().catalogue()));
+            true);
     try {
       return Answer.json(
           new Root(

@@ -65,7 +65,7 @@ final class WebResources {
       String zone,
       @Doc("The certificate signing request, for an admin to sign.") String request,
       String url,
-      @Doc("Whether all nodes accept a root that excludes public domains.")
+      @Doc("Always true: all nodes accept a root that excludes public domains.")
           boolean allTakeExclusions,
       @Doc("The fingerprint of the root certificate that signed this node.") Optional<String> root,
       Optional<Instant> ends,
@@ -228,7 +228,7 @@ final class WebResources {
             web.settings().zone().text(),
             web.own().request(),
             door.first().url("", door.httpPort(), door.httpsPort()),
-            Vouching.allTakeExclusions(web.context().catalogue()),
+            true,
             chain.map(it -> NodeChain.fingerprint(it.root())),
             chain.map(NodeChain::ends),
             door.homeUrl()));

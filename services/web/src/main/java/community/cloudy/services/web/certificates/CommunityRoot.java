@@ -58,7 +58,7 @@ public record CommunityRoot(String zone, List<X509Certificate> chain, PrivateKey
     return create(zone, name, now, false);
   }
 
-  /** Makes one that may also exclude public domains; nodes of older releases refuse such a root. */
+  /** Makes one that may also exclude public domains. */
   public static CommunityRoot create(
       String zone, String name, Instant now, boolean excludesPublic) {
     Use use = excludesPublic ? Use.RESTRICTED_COMMUNITY : Use.COMMUNITY;

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -73,10 +72,10 @@ final class WebRootCommand implements Runnable {
               arity = "0..1",
               fallbackValue = "true",
               paramLabel = "BOOL",
+              defaultValue = "true",
               description =
-                  "Exclude public top-level domains, which protects Apple devices but is refused by"
-                      + " older nodes (default: if an agent answers and knows no older node).")
-          Optional<Boolean> excludePublic,
+                  "Exclude public top-level domains, which protects Apple devices (default: true).")
+          boolean excludePublic,
       @Mixin PasswordSource passphrase) {
     String domain = domain(zone);
     String secret = passphrase.choose(cloudy);
@@ -88,9 +87,7 @@ final class WebRootCommand implements Runnable {
               + " characters; use several words.");
     }
     String title = name.isBlank() ? "Community of " + domain : name.strip();
-    CommunityRoot root =
-        CommunityRoot.create(
-            domain, title, Instant.now(), excludePublic.orElseGet(this::allTakeExclusions));
+    CommunityRoot root = CommunityRoot.create(domain, title, Instant.now(), excludePublic);
     try {
       root.save(file, secret.toCharArray());
     } catch (FileAlreadyExistsException e) {
@@ -100,19 +97,6 @@ final class WebRootCommand implements Runnable {
       throw new CliException(Terminal.FAILED, "Could not write the CA file: " + FileTrouble.of(e));
     }
     print(root);
-  }
-
-  private boolean allTakeExclusions() {
-    try {
-      return cloudy
-          .client()
-          .get("/v1/modules/web/certificate")
-          .path("all_take_exclusions")
-          .asBoolean();
-    } catch (CliException e) {
-      // Away from every node, nobody knows which versions the community runs.
-      return false;
-    }
   }
 
   private static String domain(String zone) {
