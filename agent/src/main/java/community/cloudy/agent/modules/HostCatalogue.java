@@ -172,11 +172,6 @@ final class HostCatalogue implements Catalogue {
   }
 
   @Override
-  public Optional<String> node(InetAddress address) {
-    return members.node(address);
-  }
-
-  @Override
   public Map<String, String> tags(String key) {
     Map<String, String> tags = new TreeMap<>();
     for (Member member : community.members()) {

@@ -12,9 +12,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BinaryOperator;
 
-/** The members by name, address and distance. A change costs one lookup. Thread-safe. */
+/** The members with their addresses and distances. A change costs one lookup. Thread-safe. */
 final class MemberIndex {
   /**
    * Distances drift without a signal. Reading them less often in a larger community keeps the cost
@@ -25,7 +24,6 @@ final class MemberIndex {
   private final Community community;
   private final ChangedNodes changed = new ChangedNodes(32);
   private final Map<String, InetAddress> addresses = new HashMap<>();
-  private final Map<InetAddress, String> names = new HashMap<>();
   private Map<String, Duration> distances = Map.of();
   private long readAt = System.nanoTime();
   private long distancesUntil = System.nanoTime();
@@ -39,16 +37,6 @@ final class MemberIndex {
   synchronized Optional<InetAddress> address(String node) {
     update();
     return Optional.ofNullable(addresses.get(node));
-  }
-
-  /** Returns who is alive at an address; the first by name if several are. */
-  synchronized Optional<String> node(InetAddress address) {
-    update();
-    if (names.isEmpty()) {
-      addresses.forEach(
-          (name, at) -> names.merge(at, name, BinaryOperator.minBy(String::compareTo)));
-    }
-    return Optional.ofNullable(names.get(address));
   }
 
   /** Returns the known round trips, in a map that never changes. */
@@ -78,18 +66,15 @@ final class MemberIndex {
         () -> {
           readAt = System.nanoTime();
           addresses.clear();
-          names.clear();
           community.members().forEach(member -> put(member.name(), Optional.of(member)));
           distancesUntil = System.nanoTime();
         });
   }
 
   private void put(String node, Optional<Member> member) {
-    Optional<InetAddress> now =
-        member.filter(it -> it.status() == MemberStatus.ALIVE).map(Community::addressOf);
-    if (!now.equals(Optional.ofNullable(addresses.remove(node)))) {
-      names.clear();
-    }
-    now.ifPresent(address -> addresses.put(node, address));
+    addresses.remove(node);
+    member
+        .filter(it -> it.status() == MemberStatus.ALIVE)
+        .ifPresent(it -> addresses.put(node, Community.addressOf(it)));
   }
 }

@@ -74,12 +74,12 @@ public record NodePorts(Map<String, List<PortUse>> byModule) {
   }
 
   /**
-   * Behind a tunnel, ports for older nodes lead to the peer port rather than to the neighbour's own
+   * Behind a tunnel, optional ports lead to the peer port rather than to the neighbour's own
    * modules.
    */
   PortExposure exposure(int peerPort, Map<Integer, Integer> tunnel, Optional<ReachResult> reach) {
     Set<Integer> indirect =
-        numbers(it -> it.audience() == Audience.OLDER_NODES)
+        numbers(it -> it.audience() == Audience.OPTIONAL)
             .collect(Collectors.toCollection(HashSet::new));
     indirect.add(Peers.ENDPOINT.port());
     Map<Integer, Integer> mapped = new HashMap<>(tunnel);
@@ -91,15 +91,11 @@ public record NodePorts(Map<String, List<PortUse>> byModule) {
         indirect, mapped, reach.filter(any -> tunnel.isEmpty()).map(this::closed).orElse(Set.of()));
   }
 
-  /**
-   * Without NAT, a closed peer port is usually an older release's firewall, with the old ports
-   * open.
-   */
   private Set<Integer> closed(ReachResult reach) {
-    boolean lacksPeerPort = reach.behindNat() && !reach.reaches(ReachResult.PEER);
+    boolean lacksPeerPort = !reach.reaches(ReachResult.PEER);
     return Stream.concat(
             reach.closed().stream().map(NetworkPort::number),
-            numbers(it -> lacksPeerPort && it.audience() == Audience.OLDER_NODES))
+            numbers(it -> lacksPeerPort && it.audience() == Audience.OPTIONAL))
         .collect(Collectors.toSet());
   }
 }

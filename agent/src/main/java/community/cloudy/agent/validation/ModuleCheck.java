@@ -41,7 +41,7 @@ record ModuleCheck(LoadedConfig loaded, ListenCheck listeners) {
     for (PortUse use : module.ports(settings)) {
       if (use.port() == use.last()
           && use.protocol() == PortUse.Protocol.TCP
-          && use.audience() != PortUse.Audience.OLDER_NODES) {
+          && use.audience() != PortUse.Audience.OPTIONAL) {
         listeners
             .ofModule(id, use.port())
             .ifPresent(it -> faults.add(fault(NOT_SERVED, id, use.setting(), it)));

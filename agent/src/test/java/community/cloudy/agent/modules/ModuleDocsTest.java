@@ -68,7 +68,7 @@ final class ModuleDocsTest {
         switch (use.audience()) {
           case NODES -> "nodes";
           case USERS -> "users";
-          case OLDER_NODES -> "nodes without a peer port";
+          case OPTIONAL -> "optional";
           case INTERNET -> "the Internet";
         };
     return Reference.row(

@@ -112,7 +112,7 @@ public final class CopiesModule implements ServiceModule<CopiesSettings, Copies>
     return List.of(
         PortUse.tcp(
             settings.offer().port(),
-            Audience.OLDER_NODES,
+            Audience.OPTIONAL,
             "storage for neighbours' backups",
             "offer.port"));
   }

@@ -3,7 +3,6 @@ package community.cloudy.services.images;
 import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.Announcement.Offer;
 import community.cloudy.gossip.discovery.Health;
-import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.gossip.discovery.health.Check;
 import community.cloudy.gossip.discovery.health.Probe;
@@ -62,7 +61,7 @@ final class Images implements ServiceInstance<ImagesSettings> {
   private final Neighbours neighbours;
   private final Fetcher fetcher;
   private final Listener engineDoor;
-  private final Listener neighbourDoor;
+  private final Listener libraryDoor;
   private final NeighbourDoor toNeighbours;
   private final Packages packages;
   private final ModuleContext.Cancellable source;
@@ -90,25 +89,14 @@ final class Images implements ServiceInstance<ImagesSettings> {
             Optional.empty());
     NearImages near = new NearImages(() -> this.settings, uplink, neighbours, tags, fetcher);
     toNeighbours =
-        new NeighbourDoor(
-            () -> this.settings,
-            context.catalogue()::node,
-            this::gives,
-            store,
-            tags,
-            fetcher,
-            ledger);
-    Listener.Handler toApps =
+        new NeighbourDoor(() -> this.settings, this::gives, store, tags, fetcher, ledger);
+    LibraryDoor toApps =
         new LibraryDoor(
             host -> this.settings.library(host),
             book -> near.meaning(book).map(NearImages.Meaning::digest),
             store,
             fetcher);
-    neighbourDoor =
-        new Listener(
-            exchange -> (LibraryDoor.isMeant(exchange) ? toApps : toNeighbours).answer(exchange),
-            STREAMS,
-            Optional.empty());
+    libraryDoor = new Listener(toApps, STREAMS, Optional.empty());
     packages = new Packages(context, APT_CACHER);
     mirror = context.probeResults(Subject.Kind.MODULE, UPKEEP, 1);
     mirror.expect(List.of(ID));
@@ -128,7 +116,7 @@ final class Images implements ServiceInstance<ImagesSettings> {
   }
 
   void answer(Peer caller, Exchange exchange) throws IOException {
-    toNeighbours.answer(Optional.of(caller.name()), exchange);
+    toNeighbours.answer(caller.name(), exchange);
   }
 
   private LocalDateTime now() {
@@ -146,7 +134,7 @@ final class Images implements ServiceInstance<ImagesSettings> {
   private synchronized void open() {
     engineDoor.open(
         List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), settings.enginePort())));
-    neighbourDoor.open(
+    libraryDoor.open(
         settings.share() ? List.of(new InetSocketAddress(settings.port())) : List.of());
   }
 
@@ -215,7 +203,6 @@ final class Images implements ServiceInstance<ImagesSettings> {
 
   @Override
   public Status status() {
-    ServiceEndpoint endpoint = new ServiceEndpoint("http", "", settings.port(), "/v2/");
     List<ServiceSpec> services = new ArrayList<>();
     if (settings.share()) {
       Offer offer =
@@ -223,7 +210,7 @@ final class Images implements ServiceInstance<ImagesSettings> {
               Neighbours.TYPE,
               "images",
               "Images that others need not fetch from outside",
-              List.of(endpoint),
+              List.of(Peers.ENDPOINT),
               new TreeMap<>(Map.of("pages", "no")),
               Health.unchecked());
       services.add(new ServiceSpec("images", offer, Optional.empty()));
@@ -233,7 +220,7 @@ final class Images implements ServiceInstance<ImagesSettings> {
     Month month = ledger.now();
     return new Status(
         health(),
-        settings.share() ? List.of(endpoint.at(context.address().getHostAddress())) : List.of(),
+        List.of(),
         services,
         new TreeMap<>(
             Map.of(
@@ -254,9 +241,9 @@ final class Images implements ServiceInstance<ImagesSettings> {
       return new Health(Health.State.FAILING, Message.of("images-port-unusable", port));
     }
     SubjectStatus seen = mirror.status(ID).orElseThrow();
-    return neighbourDoor.problem().isEmpty()
+    return libraryDoor.problem().isEmpty()
         ? new Health(seen.state(), seen.evidence())
-        : new Health(Health.State.FAILING, Message.uncoded(neighbourDoor.problem()));
+        : new Health(Health.State.FAILING, Message.uncoded(libraryDoor.problem()));
   }
 
   @Override
@@ -275,7 +262,7 @@ final class Images implements ServiceInstance<ImagesSettings> {
     upkeep.close();
 
     engineDoor.close();
-    neighbourDoor.close();
+    libraryDoor.close();
     fetcher.close();
     neighbours.close();
     ledger.write();

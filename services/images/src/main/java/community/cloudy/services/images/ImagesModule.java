@@ -88,7 +88,8 @@ public final class ImagesModule implements ServiceModule<ImagesSettings, Images>
 
   @Override
   public List<PortUse> ports(ImagesSettings settings) {
-    return List.of(PortUse.tcp(settings.port(), Audience.OLDER_NODES, "image sharing", "port"));
+    return List.of(
+        PortUse.tcp(settings.port(), Audience.OPTIONAL, "books for this node's apps", "port"));
   }
 
   @Override

@@ -160,23 +160,21 @@ final class ImagesTest {
     Digest layer = shelf.put(LAYER);
     String path = "/v2/registry.example.org/garden/site/blobs/" + layer + "?fetch";
 
-    assertThat(Village.ask(attic.port(), path).getResponseCode()).isEqualTo(404);
+    assertThat(Village.ask(attic.peerPort().port(), path).getResponseCode()).isEqualTo(404);
     assertThat(near(attic, ImageReference.parse("registry.example.org/garden/site"))).isEmpty();
   }
 
   @Test
-  void whoIsNotOfTheCommunityGetsNothing() throws IOException {
+  void imagesAreGivenOnlyAtThePeerPort() throws IOException {
     Node attic = village.add("attic");
     Digest layer = shelf.put(LAYER);
     assertThat(attic.get(shelf, layer)).isEqualTo(LAYER);
     String path = Village.path(shelf, "blobs", layer.text());
-    HttpURLConnection known = Village.ask(attic.port(), path);
+    HttpURLConnection known = Village.ask(attic.peerPort().port(), path);
     assertThat(known.getResponseCode()).isEqualTo(200);
     known.disconnect();
 
-    attic.context().catalogue().address("neighbour", InetAddress.getByName("10.9.9.9"));
-
-    assertThat(Village.ask(attic.port(), path).getResponseCode()).isEqualTo(403);
+    assertThat(Village.ask(attic.port(), path).getResponseCode()).isEqualTo(404);
   }
 
   @Test

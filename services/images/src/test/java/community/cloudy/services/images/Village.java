@@ -6,17 +6,20 @@ import community.cloudy.gossip.discovery.Announcement.Offer;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.Service.Trust;
-import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.services.images.settings.ImagesSettings;
 import community.cloudy.services.images.store.Digest;
 import community.cloudy.services.spi.Ports;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.TestCatalogue;
 import community.cloudy.services.spi.TestContext;
+import community.cloudy.services.spi.peer.Peer;
+import community.cloudy.services.spi.peer.Peers;
 import community.cloudy.services.spi.settings.Settings;
+import community.cloudy.services.spi.web.Listener;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -39,7 +42,13 @@ final class Village implements AutoCloseable {
   }
 
   /** A node with the module. */
-  record Node(String name, TestContext context, Images images, int port, int enginePort) {
+  record Node(
+      String name,
+      TestContext context,
+      Images images,
+      int port,
+      int enginePort,
+      Listener peerPort) {
     /** Gets a content as the engine does. */
     String get(Shelf shelf, Digest digest) throws IOException {
       HttpURLConnection answer = ask(enginePort, path(shelf, "blobs", digest.text()));
@@ -74,7 +83,6 @@ final class Village implements AutoCloseable {
 
   Node add(String name, ObjectNode settings) throws IOException {
     TestCatalogue catalogue = new TestCatalogue();
-    catalogue.address("neighbour", InetAddress.getLoopbackAddress());
     TestContext context =
         new TestContext(name, "images", folder.resolve(name), RunMode.PROCESS, catalogue);
     int port = Ports.free();
@@ -83,33 +91,44 @@ final class Village implements AutoCloseable {
     settings.putArray("registries").add("http://" + shelf.host());
     settings.putArray("libraries").add("http://" + shelf.host());
     Images images = Images.start(Settings.bind(ImagesSettings.class, settings), context);
-    Node node = new Node(name, context, images, port, enginePort);
+    Peer caller = new Peer("neighbour", context.key());
+    Listener peerPort = Listener.at(loopback(0), 32, exchange -> images.answer(caller, exchange));
+    Node node = new Node(name, context, images, port, enginePort, peerPort);
     nodes.add(node);
+    for (Node other : nodes) {
+      catalogue.peers().put(other.name, loopback(other.peerPort.port()));
+      other.context.catalogue().peers().put(name, loopback(peerPort.port()));
+    }
     nodes.forEach(
         one -> one.context.catalogue().set(nodes.stream().map(n -> seen(n, one)).toList()));
     return node;
+  }
+
+  private static InetSocketAddress loopback(int port) {
+    return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
   }
 
   /** Adds a node of which only the port is there. */
   void addStranger(String name, int port) {
     for (Node node : nodes) {
       List<Service> services = new ArrayList<>(node.context.catalogue().services());
-      services.add(0, service(name, port, Trust.PINNED));
+      services.add(0, service(name, Trust.PINNED));
+      node.context.catalogue().peers().put(name, loopback(port));
       node.context.catalogue().set(services);
     }
   }
 
   private static Service seen(Node node, Node by) {
-    return service(node.name, node.port, node.equals(by) ? Trust.OWN : Trust.PINNED);
+    return service(node.name, node.equals(by) ? Trust.OWN : Trust.PINNED);
   }
 
-  private static Service service(String node, int port, Trust trust) {
+  private static Service service(String node, Trust trust) {
     Offer offer =
         new Offer(
             "images",
             "images",
             "",
-            List.of(new ServiceEndpoint("http", "127.0.0.1", port, "/v2/")),
+            List.of(Peers.ENDPOINT),
             new TreeMap<>(),
             new Health(Health.State.OK, "answers"));
     return new Service(
@@ -119,6 +138,7 @@ final class Village implements AutoCloseable {
   @Override
   public void close() {
     nodes.forEach(node -> node.images.close());
+    nodes.forEach(node -> node.peerPort.close());
     nodes.forEach(node -> node.context.close());
     shelf.close();
   }

@@ -53,12 +53,11 @@ final class Mesh implements AutoCloseable {
                     new Neighbour(context.node(), settings.port()),
                     settings.copies(),
                     settings.maxChannels(),
-                    context.catalogue()::address,
                     context.clock()));
         door.get().films(films);
       } catch (IOException e) {
         throw new ServiceException(
-            Code.UNAVAILABLE, Message.of("port-for-nodes-not-opened", settings.port(), e), e);
+            Code.UNAVAILABLE, Message.of("port-for-films-not-opened", settings.port(), e), e);
       }
     }
     return door.get();
@@ -67,7 +66,7 @@ final class Mesh implements AutoCloseable {
   void answer(Peer caller, Exchange exchange) throws IOException {
     Optional<Door> open = door;
     if (open.isPresent()) {
-      open.get().answer(caller.name()::equals, exchange);
+      open.get().answer(caller.name(), exchange);
     } else {
       exchange.answer(404);
     }

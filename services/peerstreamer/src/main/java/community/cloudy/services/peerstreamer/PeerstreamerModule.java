@@ -84,8 +84,7 @@ public final class PeerstreamerModule implements ServiceModule<PeerstreamerSetti
   @Override
   public List<PortUse> ports(PeerstreamerSettings settings) {
     return List.of(
-        PortUse.tcp(
-            settings.port(), Audience.OLDER_NODES, "video segments; also links to films", "port"),
+        PortUse.tcp(settings.port(), Audience.OPTIONAL, "links to films", "port"),
         PortUse.udp(
                 settings.p2pPorts().first(), Audience.NODES, "PeerStreamer channels", "p2p_ports")
             .upTo(settings.p2pPorts().last()));

@@ -21,9 +21,9 @@ public record PeerstreamerSettings(
             fallback = "auto")
         Engine engine,
     @Setting(
-            value = "TCP port for serving segments to other nodes",
-            ca = "Port TCP on els altres nodes recullen segments d'aquest",
-            es = "Puerto TCP donde los demás nodos recogen segmentos de este",
+            value = "TCP port for links to films",
+            ca = "Port TCP dels enllaços a pel·lícules",
+            es = "Puerto TCP de los enlaces a películas",
             fallback = "6180",
             min = 1024,
             max = 65535)

@@ -2,7 +2,6 @@ package community.cloudy.services.peerstreamer;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
-import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.services.peerstreamer.Channel.Origin;
@@ -16,8 +15,6 @@ import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.peer.Peers;
 import community.cloudy.services.spi.render.Rights;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -83,13 +80,7 @@ final class Watching implements Carried.Work {
     Door.Offer offer = own.offer(origin.place(), shelf);
     try (Route from =
         new Route(
-            origin.place(),
-            source,
-            key,
-            own.self(),
-            from(),
-            context.catalogue(),
-            Peers.of(context))) {
+            origin.place(), source, key, own.self(), context.catalogue(), Peers.of(context))) {
       route = Optional.of(from);
       carry(life, from, offer);
     } catch (IOException e) {
@@ -97,12 +88,6 @@ final class Watching implements Carried.Work {
     } finally {
       own.withdraw(origin.place());
     }
-  }
-
-  /** Returns the address that others know this node by, or any where only its router has that. */
-  private InetAddress from() {
-    InetAddress own = context.address();
-    return HostNetwork.current().find(own).isEmpty() ? new InetSocketAddress(0).getAddress() : own;
   }
 
   private ServiceException lost(IOException e) {

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.http.FormFields;
 import community.cloudy.gossip.discovery.Announcement.Offer;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Service;
@@ -13,9 +14,13 @@ import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.TestCatalogue;
 import community.cloudy.services.spi.TestContext;
+import community.cloudy.services.spi.peer.Peer;
 import community.cloudy.services.spi.settings.Settings;
+import community.cloudy.services.spi.web.Exchange;
+import community.cloudy.services.spi.web.Listener;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,7 +40,8 @@ final class Node implements AutoCloseable {
   private final RunMode mode;
   private final TestCatalogue catalogue;
   private TestContext context;
-  private Peerstreamer peerstreamer;
+  private volatile Peerstreamer peerstreamer;
+  private final Listener peerPort;
 
   Node(String name, int ports, Path folder, RunMode mode, TestCatalogue catalogue, String settings)
       throws IOException {
@@ -48,6 +54,17 @@ final class Node implements AutoCloseable {
             .formatted(ports, ports + 9, ports + 10, ports + 99);
     this.settings = bound("{" + ranges + settings.replace('\'', '"') + "}");
     begin();
+    peerPort =
+        Listener.at(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 16, this::answerPeer);
+    catalogue.peers().put(name, peerPort.places().get(0));
+  }
+
+  /** Without TLS, the caller is who it says. */
+  private void answerPeer(Exchange exchange) throws IOException {
+    String caller =
+        FormFields.read(exchange.query()).getOrDefault("by", "").replaceFirst(".*?:", "");
+    peerstreamer.mesh().answer(new Peer(caller, context.key()), exchange);
   }
 
   static PeerstreamerSettings bound(String json) throws IOException {
@@ -194,6 +211,7 @@ final class Node implements AutoCloseable {
   @Override
   public void close() {
     peerstreamer.stop();
+    peerPort.close();
     context.close();
   }
 }

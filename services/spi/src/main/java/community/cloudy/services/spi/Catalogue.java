@@ -69,11 +69,6 @@ public interface Catalogue {
     return Map.of();
   }
 
-  /** Returns the node that is alive and gossips at an address; empty if there is none. */
-  default Optional<String> node(InetAddress address) {
-    return Optional.empty();
-  }
-
   /**
    * Returns what the nodes that are alive say by a tag of gossip, by node. Anybody can say anything
    * there, signed by nobody; old services are found by it.

@@ -29,8 +29,8 @@ public record PortUse(
     NODES,
     /** People's devices in the community. */
     USERS,
-    /** Nodes of older releases; the others use the peer port instead. */
-    OLDER_NODES,
+    /** Nobody needs it open: nodes use the module through the peer port. */
+    OPTIONAL,
     /** The Internet; neighbours cannot check that. */
     INTERNET
   }

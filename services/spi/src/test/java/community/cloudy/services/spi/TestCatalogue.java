@@ -74,14 +74,6 @@ public final class TestCatalogue implements Catalogue {
     return Optional.ofNullable(addresses.get(node));
   }
 
-  @Override
-  public Optional<String> node(InetAddress address) {
-    return addresses.entrySet().stream()
-        .filter(node -> node.getValue().equals(address))
-        .map(Map.Entry::getKey)
-        .findFirst();
-  }
-
   /** Takes a node's address and tags away, as when it has failed. */
   public void gone(String node) {
     addresses.remove(node);

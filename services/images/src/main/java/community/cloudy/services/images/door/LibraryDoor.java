@@ -54,20 +54,17 @@ public final class LibraryDoor implements Listener.Handler {
     this.fetcher = fetcher;
   }
 
-  /** Tells whether somebody asks for a book. */
-  public static boolean isMeant(Exchange exchange) {
-    return exchange.path().startsWith(PATH);
-  }
-
   @Override
   public void answer(Exchange exchange) throws IOException {
     Reply reply = new Reply(exchange);
-    String address = exchange.path().substring(PATH.length());
     if (!isHere(exchange.from())) {
       reply.refuse(403, "this is for apps of this machine");
       return;
     }
-    Optional<Wanted> book = Wanted.book(address, sites);
+    Optional<Wanted> book =
+        Optional.of(exchange.path())
+            .filter(it -> it.startsWith(PATH))
+            .flatMap(it -> Wanted.book(it.substring(PATH.length()), sites));
     Optional<Digest> hash = book.flatMap(hashes);
     if (hash.isEmpty()) {
       reply.refuse(404, "there is no such book, or it is not shared");

@@ -10,11 +10,9 @@ import community.cloudy.services.images.store.Digest;
 import community.cloudy.services.images.store.Ledger;
 import community.cloudy.services.images.store.Tags;
 import community.cloudy.services.spi.web.Exchange;
-import community.cloudy.services.spi.web.Listener;
 import community.cloudy.services.spi.web.Pace;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -24,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -32,12 +29,11 @@ import java.util.function.Supplier;
  * tags mean. For them it also gets contents from the registries that its settings name, a few at a
  * time.
  */
-public final class NeighbourDoor implements Listener.Handler {
+public final class NeighbourDoor {
   private static final int BUFFER = 64 * 1024;
   private static final int MOST_FOR_ONE = 8;
 
   private final Supplier<ImagesSettings> settings;
-  private final Function<InetAddress, Optional<String>> nodes;
   private final BooleanSupplier open;
   private final BlobStore store;
   private final Tags tags;
@@ -49,19 +45,16 @@ public final class NeighbourDoor implements Listener.Handler {
   /**
    * Makes it.
    *
-   * @param nodes finds the community's node at an address; nobody else is answered
    * @param open whether anything is given now
    */
   public NeighbourDoor(
       Supplier<ImagesSettings> settings,
-      Function<InetAddress, Optional<String>> nodes,
       BooleanSupplier open,
       BlobStore store,
       Tags tags,
       Fetcher fetcher,
       Ledger ledger) {
     this.settings = settings;
-    this.nodes = nodes;
     this.open = open;
     this.store = store;
     this.tags = tags;
@@ -69,18 +62,11 @@ public final class NeighbourDoor implements Listener.Handler {
     this.ledger = ledger;
   }
 
-  @Override
-  public void answer(Exchange exchange) throws IOException {
-    answer(nodes.apply(exchange.from()), exchange);
-  }
-
-  /** Answers a caller, which is empty if it is no node of the community. */
-  public void answer(Optional<String> node, Exchange exchange) throws IOException {
+  /** Answers a node of the community. */
+  public void answer(String node, Exchange exchange) throws IOException {
     Reply reply = new Reply(exchange);
     Optional<Wanted> wanted = Wanted.parse(exchange.path(), settings.get()::source);
-    if (node.isEmpty()) {
-      reply.refuse(403, "this is for the nodes of the community");
-    } else if (!open.getAsBoolean()) {
+    if (!open.getAsBoolean()) {
       reply.refuse(503, "this node gives nothing now");
     } else if (wanted.isEmpty()) {
       reply.refuse(404, "there is no such thing, or it is not shared");
@@ -90,7 +76,7 @@ public final class NeighbourDoor implements Listener.Handler {
       tell(reply, wanted.get().digest().get());
     } else {
       boolean fetch = Neighbour.FETCH.equals(exchange.query());
-      give(reply, node.get(), wanted.get(), fetch);
+      give(reply, node, wanted.get(), fetch);
     }
   }
 

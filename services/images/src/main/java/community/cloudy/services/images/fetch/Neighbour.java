@@ -7,8 +7,6 @@ import community.cloudy.services.spi.peer.PeerRequest;
 import community.cloudy.services.spi.peer.PeerResponse;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -16,10 +14,8 @@ import java.util.Optional;
  * Another node that shares images.
  *
  * @param node its name
- * @param address the node's own
- * @param port at which it is asked
  */
-public record Neighbour(String node, InetAddress address, int port) {
+public record Neighbour(String node) {
   /** What is added to a path to have the neighbour get it from the registry, if it has to. */
   public static final String FETCH = "fetch";
 
@@ -60,7 +56,7 @@ public record Neighbour(String node, InetAddress address, int port) {
   }
 
   private PeerResponse head(PeerClient client, Wanted wanted) throws IOException {
-    return call(client, PeerRequest.of("HEAD", wanted.path()).within(QUICK));
+    return client.call(node, PeerRequest.of("HEAD", wanted.path()).within(QUICK));
   }
 
   /**
@@ -70,15 +66,10 @@ public record Neighbour(String node, InetAddress address, int port) {
    */
   Incoming get(PeerClient client, Wanted wanted, long from, boolean fetch) throws IOException {
     return Incoming.of(
-        call(
-            client,
+        client.call(
+            node,
             PeerRequest.of("GET", wanted.path() + (fetch ? "?" + FETCH : ""))
                 .withFields(Incoming.range(from))
                 .withSilence(Deadline.STALL)));
-  }
-
-  private PeerResponse call(PeerClient client, PeerRequest request) throws IOException {
-    return client.call(
-        new PeerClient.Destination(node, new InetSocketAddress(address, port)), request);
   }
 }

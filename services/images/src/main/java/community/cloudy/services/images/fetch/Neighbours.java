@@ -10,7 +10,6 @@ import community.cloudy.services.images.store.Digest;
 import community.cloudy.services.spi.Catalogue;
 import community.cloudy.services.spi.peer.PeerClient;
 import community.cloudy.services.spi.peer.Peers;
-import community.cloudy.settings.Hosts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -58,11 +57,6 @@ public final class Neighbours implements AutoCloseable {
    *
    * @param self this node's name
    */
-  public Neighbours(Catalogue catalogue, String self) {
-    this(catalogue, self, Peers.NONE);
-  }
-
-  /** Makes them, to be called at their peer ports. */
   public Neighbours(Catalogue catalogue, String self, Peers peers) {
     client = new PeerClient(peers, TYPE, Neighbour.QUICK);
     this.catalogue = catalogue;
@@ -76,7 +70,7 @@ public final class Neighbours implements AutoCloseable {
 
   /** Returns them, the nearest first. */
   public List<Neighbour> all() {
-    return offered().stream().flatMap(service -> neighbour(service).stream()).toList();
+    return offered().stream().map(service -> new Neighbour(service.node())).toList();
   }
 
   /** Returns how many there are. */
@@ -93,16 +87,6 @@ public final class Neighbours implements AutoCloseable {
         && service.trust() != Service.Trust.OWN
         && !service.elsewhere()
         && !left.containsKey(service.node());
-  }
-
-  private Optional<Neighbour> neighbour(Service service) {
-    var endpoint = service.offer().endpoints().get(0);
-    try {
-      return Optional.of(
-          new Neighbour(service.node(), Hosts.address(endpoint.host()), endpoint.port()));
-    } catch (IllegalArgumentException e) {
-      return Optional.empty();
-    }
   }
 
   /**

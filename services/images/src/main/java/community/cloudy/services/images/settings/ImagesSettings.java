@@ -64,9 +64,9 @@ public record ImagesSettings(
             fallback = "true")
         boolean packages,
     @Setting(
-            value = "TCP port for neighbours",
-            ca = "Port on demanen els veïns",
-            es = "Puerto en el que piden los vecinos",
+            value = "TCP port at which this node's apps fetch books",
+            ca = "Port on les aplicacions d’aquest node recullen llibres",
+            es = "Puerto en el que las aplicaciones de este nodo recogen libros",
             fallback = "5481",
             min = 1,
             max = 65535)

@@ -5,7 +5,6 @@ import community.cloudy.services.spi.web.Exchange;
 import community.cloudy.services.spi.web.Listener;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -14,8 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,7 +38,6 @@ public final class Door implements AutoCloseable {
 
   private final Neighbour self;
   private final int copies;
-  private final Function<String, Optional<InetAddress>> members;
   private final InstantSource clock;
   private final Map<String, Offer> offers = new ConcurrentHashMap<>();
   private final AtomicLong sent = new AtomicLong();
@@ -73,22 +69,14 @@ public final class Door implements AutoCloseable {
   /**
    * Opens it.
    *
-   * @param self this node, and the port to open
+   * @param self this node, and the port to open for films
    * @param copies how many nodes may get a channel from here at once
    * @param channels how many there may be
-   * @param members where a node of the community is
    * @throws IOException if the port cannot be had
    */
-  public Door(
-      Neighbour self,
-      int copies,
-      int channels,
-      Function<String, Optional<InetAddress>> members,
-      InstantSource clock)
-      throws IOException {
+  public Door(Neighbour self, int copies, int channels, InstantSource clock) throws IOException {
     this.self = self;
     this.copies = copies;
-    this.members = members;
     this.clock = clock;
     server =
         Listener.at(
@@ -126,12 +114,12 @@ public final class Door implements AutoCloseable {
     if (exchange.path().startsWith(FILMS)) {
       films.answer(exchange);
     } else {
-      answer(node -> members.apply(node).equals(Optional.of(exchange.from())), exchange);
+      exchange.answer(404);
     }
   }
 
-  /** Answers a request for a segment; {@code isCaller} verifies the name that it gives. */
-  public void answer(Predicate<String> isCaller, Exchange exchange) throws IOException {
+  /** Answers a request for a segment from the node {@code caller}. */
+  public void answer(String caller, Exchange exchange) throws IOException {
     try {
       String channel = exchange.target().replaceFirst("\\?.*", "").replaceFirst("^/", "");
       Question question;
@@ -142,8 +130,8 @@ public final class Door implements AutoCloseable {
         return;
       }
       Optional<Offer> offer = Optional.ofNullable(offers.get(channel));
-      if (!isCaller.test(question.who().node())) {
-        refuse(exchange, 403, "Only nodes of the community get video, each at its own address.");
+      if (!caller.equals(question.who().node())) {
+        refuse(exchange, 403, "A node gets video only under its own name.");
       } else if (offer.isEmpty()) {
         refuse(exchange, 404, Message.of("channel-not-here").toString());
       } else if (offer.get().places.take(question.who())) {

@@ -21,11 +21,11 @@ final class Request {
   private Request() {}
 
   /** Blocks until there is an answer, or throws. */
-  static Answer ask(PeerClient client, PeerClient.Destination to, String channel, Question question)
+  static Answer ask(PeerClient client, String node, String channel, Question question)
       throws IOException {
     try (PeerResponse response =
         client.call(
-            to,
+            node,
             PeerRequest.of("GET", "/" + channel + "?" + question.query())
                 .withSilence(SILENCE)
                 .within(LONGEST))) {

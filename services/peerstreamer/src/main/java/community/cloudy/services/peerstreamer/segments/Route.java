@@ -5,8 +5,6 @@ import community.cloudy.services.spi.Catalogue;
 import community.cloudy.services.spi.peer.PeerClient;
 import community.cloudy.services.spi.peer.Peers;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,7 +34,6 @@ public final class Route implements AutoCloseable {
   private final Neighbour source;
   private final NodeKey key;
   private final Neighbour self;
-  private final InetAddress address;
   private final Catalogue catalogue;
   private final Set<Neighbour> liars = new HashSet<>();
 
@@ -63,25 +60,12 @@ public final class Route implements AutoCloseable {
    * Makes one that has asked nobody yet.
    *
    * @param key the source's, which signs its segments
-   * @param address from which this node asks: the one that others know it by
    */
   public Route(
       String channel,
       Neighbour source,
       NodeKey key,
       Neighbour self,
-      InetAddress address,
-      Catalogue catalogue) {
-    this(channel, source, key, self, address, catalogue, Peers.NONE);
-  }
-
-  /** Makes one that asks at peer ports; only older nodes go by {@code address}. */
-  public Route(
-      String channel,
-      Neighbour source,
-      NodeKey key,
-      Neighbour self,
-      InetAddress address,
       Catalogue catalogue,
       Peers peers) {
     client = new PeerClient(peers, "peerstreamer", Duration.ofMillis(1500));
@@ -89,7 +73,6 @@ public final class Route implements AutoCloseable {
     this.source = source;
     this.key = key;
     this.self = self;
-    this.address = address;
     this.catalogue = catalogue;
   }
 
@@ -201,16 +184,10 @@ public final class Route implements AutoCloseable {
 
   /** Asks one; what it gives is news, genuine, and has not come by us. */
   private Answer ask(Neighbour neighbour, long after) throws IOException {
-    InetAddress there =
-        catalogue
-            .address(neighbour.node())
-            .orElseThrow(() -> new IOException("it is not in the community now"));
-    PeerClient.Destination to =
-        new PeerClient.Destination(
-            neighbour.node(),
-            Optional.of(new InetSocketAddress(there, neighbour.port())),
-            Optional.of(address));
-    Answer answer = Request.ask(client, to, channel, new Question(after, self));
+    if (catalogue.address(neighbour.node()).isEmpty()) {
+      throw new IOException("it is not in the community now");
+    }
+    Answer answer = Request.ask(client, neighbour.node(), channel, new Question(after, self));
     if (answer.via().contains(self.node())) {
       throw new IOException("it gets the channel from here");
     }

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import community.cloudy.services.spi.Ports;
 import community.cloudy.services.spi.TestCatalogue;
+import community.cloudy.services.spi.web.Exchange;
+import community.cloudy.services.spi.web.Listener;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,10 +33,12 @@ final class RouteIT {
   private final Signing attic = new Signing();
   private final TestCatalogue catalogue = new TestCatalogue();
   private final List<Door> doors = new ArrayList<>();
+  private final List<Listener> peerPorts = new ArrayList<>();
 
   @AfterEach
   void close() {
     doors.forEach(Door::close);
+    peerPorts.forEach(Listener::close);
   }
 
   /** Opens the door of a node, where one other may get what lies on its shelf. */
@@ -41,8 +46,12 @@ final class RouteIT {
     catalogue.address(name, HERE);
     int port = Ports.free();
     Neighbour self = new Neighbour(name, port);
-    Door door = new Door(self, 1, 1, catalogue::address, InstantSource.system());
+    Door door = new Door(self, 1, 1, InstantSource.system());
     doors.add(door);
+    Listener peerPort =
+        Listener.at(new InetSocketAddress(HERE, 0), 4, it -> door.answer(caller(it), it));
+    peerPorts.add(peerPort);
+    catalogue.peers().put(name, peerPort.places().get(0));
     Path folder = Files.createDirectories(temp.resolve(name));
     Shelf shelf = new Shelf(folder, Duration.ofMinutes(1), InstantSource.system());
     for (long number : numbers) {
@@ -51,10 +60,16 @@ final class RouteIT {
     return door.offer(GARDEN, shelf);
   }
 
+  /** Without TLS, a member is who it says; any other name is one that the member roof gives. */
+  private String caller(Exchange exchange) {
+    String named = Question.read(exchange.query()).who().node();
+    return catalogue.address(named).isPresent() ? named : "roof";
+  }
+
   private Route route(String name) {
     catalogue.address(name, HERE);
     Neighbour self = new Neighbour(name, 6180);
-    return new Route(GARDEN, doors.get(0).self(), attic.key(), self, HERE, catalogue);
+    return new Route(GARDEN, doors.get(0).self(), attic.key(), self, catalogue, catalogue.peers());
   }
 
   @Test
@@ -75,7 +90,9 @@ final class RouteIT {
     Door.Offer cellar = node("cellar", attic, 1, 2, 3);
     cellar.cameBy(List.of("attic"));
     Neighbour there = doors.get(1).self();
-    try (Route first = new Route(GARDEN, doors.get(0).self(), attic.key(), there, HERE, catalogue);
+    try (Route first =
+            new Route(
+                GARDEN, doors.get(0).self(), attic.key(), there, catalogue, catalogue.peers());
         Route second = route("roof")) {
       assertThat(first.next(2)).isPresent();
       assertThat(second.next(2)).isPresent();
@@ -105,11 +122,13 @@ final class RouteIT {
     node("attic", attic, 1);
     Neighbour stranger = new Neighbour("nobody", 6180);
     try (Route route =
-        new Route(GARDEN, doors.get(0).self(), attic.key(), stranger, HERE, catalogue)) {
+        new Route(
+            GARDEN, doors.get(0).self(), attic.key(), stranger, catalogue, catalogue.peers())) {
       assertThatThrownBy(() -> route.next(0)).hasMessageContaining("it answered 403");
     }
     try (Route route =
-        new Route(GARDEN, stranger, attic.key(), doors.get(0).self(), HERE, catalogue)) {
+        new Route(
+            GARDEN, stranger, attic.key(), doors.get(0).self(), catalogue, catalogue.peers())) {
       assertThatThrownBy(() -> route.next(0)).hasMessageContaining("not in the community now");
     }
   }

@@ -1,7 +1,6 @@
 package community.cloudy.services.spi.peer;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
@@ -18,8 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Calls one module on other nodes, and reuses connections. It uses the peer port, or the module's
- * own port where a node has no peer port or a firewall blocks it. Thread-safe.
+ * Calls one module on other nodes, and reuses connections. It uses the peer port, or a fallback
+ * port where none is known or reached, as for a backup store that a recovery sheet names.
+ * Thread-safe.
  */
 public final class PeerClient implements AutoCloseable {
   private static final int MOST_IDLE = 8;
@@ -41,13 +41,11 @@ public final class PeerClient implements AutoCloseable {
    * Whom to call.
    *
    * @param fallback the module's own port there, which speaks plain HTTP
-   * @param source the address to call that port from
    */
-  public record Destination(
-      String node, Optional<InetSocketAddress> fallback, Optional<InetAddress> source) {
+  public record Destination(String node, Optional<InetSocketAddress> fallback) {
     /** Names a node and its fallback port. */
     public Destination(String node, InetSocketAddress fallback) {
-      this(node, Optional.of(fallback), Optional.empty());
+      this(node, Optional.of(fallback));
     }
   }
 
@@ -62,7 +60,7 @@ public final class PeerClient implements AutoCloseable {
 
   /** Calls a node's peer port; blocks until the answer begins. */
   public PeerResponse call(String node, PeerRequest request) throws IOException {
-    return call(new Destination(node, Optional.empty(), Optional.empty()), request);
+    return call(new Destination(node, Optional.empty()), request);
   }
 
   /** Calls a node; blocks until the answer begins. A request without content may arrive twice. */
@@ -130,7 +128,7 @@ public final class PeerClient implements AutoCloseable {
   private PeerConnection fallback(Destination to) throws IOException {
     InetSocketAddress at =
         to.fallback().orElseThrow(() -> new IOException("it announces no peer port"));
-    Socket socket = PeerConnection.dial(to.source(), at, connectTimeout);
+    Socket socket = PeerConnection.dial(at, connectTimeout);
     return new PeerConnection(socket, socket);
   }
 

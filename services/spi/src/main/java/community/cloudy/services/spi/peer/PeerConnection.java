@@ -5,12 +5,10 @@ import community.cloudy.base.http.HttpReply;
 import community.cloudy.containers.network.HostNetwork;
 import community.cloudy.services.spi.web.StallTimeout;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,13 +41,9 @@ public final class PeerConnection implements AutoCloseable {
     }
   }
 
-  static Socket dial(Optional<InetAddress> source, InetSocketAddress to, Duration timeout)
-      throws IOException {
+  static Socket dial(InetSocketAddress to, Duration timeout) throws IOException {
     Socket socket = new Socket(java.net.Proxy.NO_PROXY);
     try {
-      if (source.isPresent()) {
-        socket.bind(new InetSocketAddress(source.get(), 0));
-      }
       socket.connect(to, (int) timeout.toMillis());
       socket.setTcpNoDelay(true);
       return socket;

@@ -77,7 +77,7 @@ public record PeerRequest(
     all.put("Host", module);
     if (length > SHORT) {
       all.put("Expect", "100-continue");
-      // Its reports keep a slow upload from counting as silence. Older nodes send none.
+      // Its reports keep a slow upload from counting as silence.
       all.put("Prefer", "processing");
     }
     return all;

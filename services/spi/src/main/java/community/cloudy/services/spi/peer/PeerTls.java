@@ -12,7 +12,6 @@ import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -73,7 +72,7 @@ public final class PeerTls {
    */
   public PeerConnection connect(InetSocketAddress at, Predicate<Peer> expected, Duration timeout)
       throws IOException {
-    Socket tcp = PeerConnection.dial(Optional.empty(), at, timeout);
+    Socket tcp = PeerConnection.dial(at, timeout);
     CompletableFuture<Boolean> verified = new CompletableFuture<>();
     try {
       SSLSocket tls =

@@ -23,7 +23,7 @@ public final class TestPeers implements Peers {
     if (place == null) {
       return Optional.empty();
     }
-    Socket socket = PeerConnection.dial(Optional.empty(), place, timeout);
+    Socket socket = PeerConnection.dial(place, timeout);
     return Optional.of(new PeerConnection(socket, socket));
   }
 }
