@@ -78,7 +78,7 @@ record CaddyAtWork(CaddyProgram program, WebFolders folders, Path file, Path not
 
   private List<Path> shared() {
     Path versions = file.resolve("../..").normalize();
-    return Stream.of(versions, folders.shown(), folders.published(), folders.work(), notes)
+    return Stream.of(versions, folders.shown(), folders.work(), notes)
         .filter(Files::isDirectory)
         .toList();
   }

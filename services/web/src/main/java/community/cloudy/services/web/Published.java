@@ -3,17 +3,14 @@ package community.cloudy.services.web;
 import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.Availability;
 import community.cloudy.gossip.discovery.Service;
-import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.peer.PeerClient;
 import community.cloudy.services.spi.peer.PeerRequest;
 import community.cloudy.services.spi.peer.PeerResponse;
 import community.cloudy.services.spi.peer.Peers;
 import community.cloudy.services.spi.web.Exchange;
-import community.cloudy.services.web.caddy.CaddyConf;
 import community.cloudy.services.web.certificates.NodeChain;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PublicKey;
@@ -26,10 +23,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The way of a certificate from the admin to a node: it lies at the door of the admin's node, for
- * anybody to fetch, since only whom it is for can use it.
+ * The way of a certificate from the admin to a node: it lies at the admin's node, for any member to
+ * fetch at the peer port, since only whom it is for can use it.
  */
 record Published(WebFolders folders) {
+  static final String PATH = "/.cloudy/certificates/";
+
   private static final Logger log = LoggerFactory.getLogger(Published.class);
   private static final int MOST_ASKED = 2;
   private static final int MAX_CHAIN = 1 << 14;
@@ -60,9 +59,8 @@ record Published(WebFolders folders) {
     }
   }
 
-  /** Answers at the peer port as the door does by HTTP, whose port may be closed behind NAT. */
   void answer(Exchange exchange) throws IOException {
-    String name = exchange.path().substring(CaddyConf.PUBLISHED.length() + 1);
+    String name = exchange.path().substring(PATH.length());
     Optional<String> pem =
         name.matches("[0-9a-f]+\\.pem")
             ? WebFolders.read(folders.published().resolve(name))
@@ -78,12 +76,10 @@ record Published(WebFolders folders) {
             .filter(service -> service.trust() != Service.Trust.OWN && !service.elsewhere())
             .toList();
     for (Service door : Availability.offered(doors).stream().limit(MOST_ASKED).toList()) {
-      ServiceEndpoint at = door.offer().endpoints().get(0);
-      String path = CaddyConf.PUBLISHED + "/" + OwnCertificate.id(key) + ".pem";
-      PeerClient.Destination to =
-          new PeerClient.Destination(door.node(), new InetSocketAddress(at.host(), at.port()));
+      String path = PATH + OwnCertificate.id(key) + ".pem";
       try (PeerClient client = new PeerClient(Peers.of(context), "web", Duration.ofSeconds(5));
-          PeerResponse response = client.call(to, PeerRequest.of("GET", path)).requireOk()) {
+          PeerResponse response =
+              client.call(door.node(), PeerRequest.of("GET", path)).requireOk()) {
         return Optional.of(NodeChain.of(response.text(MAX_CHAIN)));
       } catch (IOException | IllegalArgumentException e) {
         log.debug("No certificate at {}: {}", door.node(), e.getMessage());

@@ -19,7 +19,6 @@ import community.cloudy.services.spi.ServiceModule;
 import community.cloudy.services.spi.cli.Terminal;
 import community.cloudy.services.spi.peer.PeerRoute;
 import community.cloudy.services.spi.settings.SettingsException.Problem;
-import community.cloudy.services.web.caddy.CaddyConf;
 import community.cloudy.services.web.cli.WebCommand;
 import community.cloudy.services.web.settings.WebSettings;
 import java.nio.file.Files;
@@ -166,7 +165,6 @@ public final class WebModule implements ServiceModule<WebSettings, WebInstance> 
   public List<PeerRoute<WebInstance>> peerRoutes() {
     return List.of(
         PeerRoute.forMembers(
-            CaddyConf.PUBLISHED + "/",
-            (web, caller, exchange) -> web.published().answer(exchange)));
+            Published.PATH, (web, caller, exchange) -> web.published().answer(exchange)));
   }
 }

@@ -22,12 +22,14 @@ import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.StopsProbe;
 import community.cloudy.services.spi.Subject;
 import community.cloudy.services.spi.TestCatalogue;
+import community.cloudy.services.spi.web.Listener;
 import community.cloudy.services.web.certificates.CommunityRoot;
 import community.cloudy.services.web.certificates.NodeChain;
 import community.cloudy.services.web.certificates.Pem;
 import community.cloudy.services.web.certificates.Request;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -192,9 +195,11 @@ final class WebIT {
 
   @Test
   void speaksTlsOnceAnAdminHasSignedAndItHasFetchedThat() throws Exception {
+    AtomicReference<WebInstance> signer = new AtomicReference<>();
     TestCatalogue catalogue = new TestCatalogue();
     try (Bed admin = new Bed("mill", folder, catalogue);
-        Bed bed = new Bed("attic", folder, new TestCatalogue())) {
+        Bed bed = new Bed("attic", folder, new TestCatalogue());
+        Listener peerPort = new Listener(exchange -> signer.get().published().answer(exchange))) {
       WebInstance door = bed.start("");
       bed.catalogue.set(List.of(bed.announced("shop", "web-app", "")));
       Bed.well(door);
@@ -203,6 +208,9 @@ final class WebIT {
       catalogue.set(
           List.of(Bed.service("attic", "door", "door", at, Map.of("key", key), Trust.PINNED)));
       WebInstance signing = admin.start("");
+      signer.set(signing);
+      peerPort.open(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
+      bed.catalogue.peers().put("mill", peerPort.places().get(0));
       JsonNode asked = Bed.call(signing, "GET", "/requests", MissingNode.getInstance());
       JsonNode request = asked.path("requests").path(0);
       assertThat(request.path("label").asText()).isEqualTo("attic");

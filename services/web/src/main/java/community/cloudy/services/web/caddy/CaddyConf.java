@@ -25,9 +25,6 @@ public final class CaddyConf {
   /** Where the door says which configuration it has. */
   public static final String MARK = "/.cloudy/door";
 
-  /** Where certificates lie that other nodes fetch here. */
-  public static final String PUBLISHED = "/.cloudy/certificates";
-
   /** The socket by which Caddy is controlled, below the door's folder. */
   public static final String SOCKET = "caddy.sock";
 
@@ -476,8 +473,6 @@ public final class CaddyConf {
   /** What everybody sees who does not come by the name of a site. */
   private List<ObjectNode> page() {
     List<ObjectNode> routes = new ArrayList<>();
-    ObjectNode strip = Json.handler("rewrite").put("strip_path_prefix", PUBLISHED);
-    routes.add(Json.route(List.of(path(PUBLISHED + "/*")), strip, files(door.published())));
     ObjectNode type = Json.handler("headers");
     type.putObject("response")
         .putObject("set")

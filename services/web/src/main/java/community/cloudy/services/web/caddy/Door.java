@@ -17,7 +17,6 @@ import java.util.Optional;
  * @param listen addresses; none means all
  * @param certificates files with a certificate and its key each
  * @param folder for what Caddy is controlled by
- * @param published certificates that other nodes fetch here
  * @param isRecent whether this Caddy is 2.8 at least, which lets streams go on while it reads
  *     another configuration
  * @param carried sites of other nodes that this one answers for
@@ -37,7 +36,6 @@ public record Door(
     int httpsPort,
     List<Path> certificates,
     Path folder,
-    Path published,
     boolean isRecent,
     List<Carried> carried,
     MaintenancePage maintenance,
@@ -56,7 +54,6 @@ public record Door(
       int httpsPort,
       List<Path> certificates,
       Path folder,
-      Path published,
       boolean isRecent) {
     this(
         bases,
@@ -70,7 +67,6 @@ public record Door(
         httpsPort,
         certificates,
         folder,
-        published,
         isRecent,
         List.of(),
         MaintenancePage.NONE,

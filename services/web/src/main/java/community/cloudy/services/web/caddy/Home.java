@@ -87,8 +87,7 @@ public record Home(
 
   /** Returns the routes of the HTTP port: the login, which no app shares an origin with. */
   List<ObjectNode> login(Guard guard) {
-    ObjectNode others =
-        Json.texts(Json.object(), "path", List.of(CaddyConf.PUBLISHED + "/*", Guard.OWN + "visit"));
+    ObjectNode others = Json.texts(Json.object(), "path", List.of(Guard.OWN + "visit"));
     ObjectNode pages = Json.texts(atAddress(Json.not(others)), "path", List.of(Guard.OWN + "*"));
     ObjectNode proxy = guard.atHome(LOGIN).proxy();
     // With the login's usual policy, its own forms would hide their origin.

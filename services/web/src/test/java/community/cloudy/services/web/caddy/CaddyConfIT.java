@@ -84,7 +84,6 @@ final class CaddyConfIT {
         isSecure ? port : Ports.free(),
         isSecure ? List.of(certificate()) : List.of(),
         folder,
-        folder,
         false);
   }
 
