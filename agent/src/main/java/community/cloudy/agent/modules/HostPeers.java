@@ -199,12 +199,6 @@ public final class HostPeers implements Peers {
     List<NodeAddress> all =
         new ArrayList<>(
             NodeAddress.read(node.attributes().getOrDefault(NodeAddress.ATTRIBUTE, "")));
-    if (all.isEmpty() && node.attributes().containsKey(TUNNEL_ATTRIBUTE)) {
-      // A guest of an older release lists nothing, and its tunnel may end on this host.
-      announced
-          .filter(it -> it.address().equals(community.address()))
-          .ifPresent(it -> all.add(new NodeAddress(here, it.gossipPort(), it.peerPort())));
-    }
     announced.ifPresent(it -> all.removeIf(it::equals));
     ownPort.ifPresent(
         own -> all.removeIf(it -> it.address().equals(here) && it.peerPort() == own.getPort()));

@@ -62,14 +62,13 @@ record Neighbourhood(
     Predicate<Member> isDistant = it -> !isNear.test(Community.addressOf(it));
     List<NodeRecord> direct =
         some(community, members.stream().filter(isDistant), Neighbourhood::seesCallers);
-    // Older releases list no addresses, so nothing tells whether they are in this home.
     List<NodeRecord> guests =
         some(
             community,
             members.stream()
                 .filter(isDistant)
                 .filter(it -> TunnelPorts.holds(it.endpoint().port())),
-            it -> !seesCallers(it) && it.containsKey(NodeAddress.ATTRIBUTE));
+            it -> it.containsKey(HostPeers.TUNNEL_ATTRIBUTE));
     List<NodeRecord> nearby =
         some(community, members.stream().filter(isDistant.negate()), Neighbourhood::seesCallers);
     Set<String> housemates =

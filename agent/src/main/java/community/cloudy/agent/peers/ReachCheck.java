@@ -260,14 +260,14 @@ record ReachCheck(
         log.debug("No reachability report node={} reason={}", nodes.get(i), e.getMessage());
       }
     }
-    return withoutOlderHousemates(reports);
+    return withoutHousemates(reports);
   }
 
   /**
-   * An older release lists no address at which its key could be tried. It is behind the same router
-   * if it announces the address from which others see this node call.
+   * A housemate in another subnet is not found by its key. It is behind the same router if it
+   * announces the address from which others see this node call.
    */
-  private List<Report> withoutOlderHousemates(List<Report> reports) {
+  private List<Report> withoutHousemates(List<Report> reports) {
     Set<InetAddress> seen = reports.stream().map(Report::seen).collect(Collectors.toSet());
     Set<String> inside =
         around.members().stream()

@@ -140,12 +140,10 @@ final class TunnelHost implements AutoCloseable {
     }
   }
 
-  /**
-   * A box that has restarted no longer answers through its former tunnel. Older guests name no run.
-   */
+  /** A box that has restarted no longer answers through its former tunnel. */
   private boolean isHeldByAnother(Peer guest, String run, int first) {
     Lease lease = leases.get(first);
-    if (lease == null || lease.udp().isClosed() || (!run.isEmpty() && run.equals(lease.run()))) {
+    if (lease == null || lease.udp().isClosed() || run.equals(lease.run())) {
       return false;
     }
     InetSocketAddress peerPort = new InetSocketAddress(gossip.local().getAddress(), first + 2);

@@ -49,7 +49,7 @@ final class ReachCheckTest {
   }
 
   @Test
-  void aHousemateOfAnOlderReleaseDoesNotOutvoteTheOutside() throws IOException {
+  void aHousemateInAnotherSubnetDoesNotOutvoteTheOutside() throws IOException {
     Prober both =
         (node, probe) ->
             node.equals("attic")

@@ -2,7 +2,6 @@ package community.cloudy.services.copies.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.services.copies.store.DiskStore;
 import community.cloudy.services.copies.store.Store;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.FollowedJob;
@@ -88,9 +87,7 @@ public final class CopiesCommand implements Runnable {
     for (JsonNode place : copies.path("neighbours")) {
       String address = place.path("address").asText();
       // Another disk may be at the folder of one that is away.
-      if (!place
-          .path("unplugged")
-          .asBoolean(DiskStore.isReleasedMissingText(place.path("problem").asText()))) {
+      if (!place.path("unplugged").asBoolean()) {
         used.add(address);
       }
     }
