@@ -139,6 +139,14 @@ class Host:
     def api(self, path: str, body: object = None, method: str = "") -> Any:
         return json.loads(rest.request(self.path(AGENT_SOCKET), path, body, method) or "{}")
 
+    def go_silent(self) -> None:
+        """Looks like a power cut to other hosts, but no container dies with the PID namespace."""
+        self.sh("ip link set eth0 down")
+        for name in ("agent", "docker"):
+            with suppress(Failure):  # It does not run.
+                self.stop(name)
+        self.cut_power()
+
     def cut_power(self) -> None:
         if self.first and self.is_on:
             with suppress(ProcessLookupError):  # Ctrl-C has reached it too.

@@ -55,7 +55,7 @@ class Pair(Street):
     def fail_over_and_back(self, home: Host, standby: Host, word: str, upgrade: bool = False) -> None:
         """With an upgrade, the home node comes back with today's build."""
         app = APP_OF[home.name]
-        home.cut_power()
+        home.go_silent()
         take_over = f"cat >password; cloudy standin open {home.name}/{app} --password-file password"
         standby.sh(take_over, self.passwords[app])
         stack, number = (standing(standby, app)[key] for key in ("stack", "number"))

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import html
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -15,6 +16,14 @@ from lab.engine import start_docker
 from . import failover_upgrade, real_apps
 from .features import COMPOSE, IMAGE, PUSH
 from .household import NAMESAKES, PASSWORD, Household, becomes, found, standing, url
+
+
+@pytest.fixture(autouse=True)
+def docker_ends_in_order(tree_lab: Lab) -> Iterator[None]:
+    yield
+    for host in tree_lab.hosts:
+        if host.is_on and host.path("/run/docker.pid").exists():
+            host.go_silent()
 
 
 @pytest.fixture
@@ -42,7 +51,7 @@ def pull_the_plug(home: Household) -> None:
     for app in ("matrix", "wordpress"):
         real_apps.read(home.phone, app, "firstword")
     home.attic.sh("cloudy stack down wordpress")
-    home.attic.cut_power()
+    home.attic.go_silent()
     home.phone.forget()
     link = standing(home.cellar, "dokuwiki")["link"]
     until("the watch's message has the link", lambda: link in home.visitor.log("alerts"))
