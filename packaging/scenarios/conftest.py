@@ -56,7 +56,8 @@ def tree(pytestconfig: pytest.Config) -> Path:
 
 @pytest.fixture(scope="session")
 def older(pytestconfig: pytest.Config) -> Path | None:
-    return next(iter(pytestconfig.option.older), None)
+    given: Path | None = pytestconfig.option.older
+    return given
 
 
 @pytest.fixture

@@ -24,7 +24,6 @@ USED_BY = {
     "test_access_upgrade.py": "--released-package",
     "test_life": "--home --all-pairs --part --steps --released-package",
     "test_network": "--networks --minutes --membership --megabytes --mbit",
-    "test_beside_releases": "--releases",
     "test_village": "--seed --days --patience --older --debian --troubles --failover",
 }
 
@@ -78,7 +77,7 @@ def add_options(parser: pytest.Parser) -> None:
     add("--seed", type=int, default=1, help="chooses those homes, and the village's troubles")
     add("--steps", nargs="+", choices=list(STEPS)[1:], help="only these steps of test_life, after installing")
     add("--tree", type=Path, default=PROJECT / "agent/target/cloudy", help="for networks and the village")
-    add("--older", type=existing, nargs="*", default=[], help="released trees for some of their boxes")
+    add("--older", type=existing, help="the last release's tree, for some of their boxes")
 
     add = parser.getgroup("networks").addoption
     add("--networks", nargs="+", choices=list(NETWORKS), default=list(NETWORKS))
@@ -86,7 +85,6 @@ def add_options(parser: pytest.Parser) -> None:
     add("--membership", action="store_true", help="checks only that, without modules")
     add("--megabytes", type=int, help="only times an off-site backup of this size")
     add("--mbit", type=int, default=100, help="the rate of the links for that")
-    add("--releases", type=existing, nargs="+", help="released trees for test_beside_releases")
 
     add = parser.getgroup("village").addoption
     add("--days", type=positive, default=7)
@@ -105,5 +103,3 @@ def refuse_unused(config: pytest.Config, items: list[pytest.Function]) -> None:
     used |= {"--seed"} if config.option.all_pairs else set()
     if items and (unused := (given & known) - used):
         raise pytest.UsageError(f"No chosen scenario uses {', '.join(sorted(unused))}.")
-    if "older" in chosen and len(config.option.older) > 1:
-        raise pytest.UsageError("Only the village uses more than one --older.")

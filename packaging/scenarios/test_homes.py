@@ -293,11 +293,11 @@ def test_a_box_with_an_isp_names_its_mesh_cable(homes: Homes) -> None:
 
 
 @pytest.mark.skipif("not config.option.older", reason="needs --older")
-def test_a_host_reaches_a_guest_of_an_older_release(homes: Homes, older: Path) -> None:
+def test_a_host_reaches_a_guest_of_the_last_release(homes: Homes, older: Path) -> None:
     first, guest = homes.first, homes.box("older", homes.there, 50, older)
     homes.forward("7800:7863/tcp", "7800:7863/udp")
     start(first)
-    start(guest, re.sub(r"\+.*/", "/", invitation(first)))
+    start(guest, invitation(first))
     agree(guest, first, "tunnel")
     reached(guest, "tunnel")
     stay_alive(first, guest)

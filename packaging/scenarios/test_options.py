@@ -22,7 +22,6 @@ def run(arguments: str) -> subprocess.CompletedProcess[str]:
     ("test_life.py --home=new --released-package=pytest.ini", "needs an upgraded home"),
     ("test_life.py --seed=5", "No chosen scenario uses --seed"),
     ("test_homes.py --package=pytest.ini", "No chosen scenario uses --package"),
-    ("networks --older . ..", "more than one --older"),
     ("village --days=0", "at least 1"),
     ("village --older missing", "missing does not exist"),
 ])
@@ -41,5 +40,5 @@ def test_the_parts_have_every_home_once() -> None:
 
 
 def test_a_run_of_skips_alone_fails_and_says_why() -> None:
-    done = run("networks -k beside_releases")
-    assert done.returncode != 0 and "needs --releases" in done.stdout
+    done = run("networks -k beside_the_last_release")
+    assert done.returncode != 0 and "needs --older" in done.stdout

@@ -1,4 +1,4 @@
-"""Two nodes of a released build are each other's standby, and are upgraded one at a time."""
+"""Two nodes of the last release are each other's standby, and are upgraded one at a time."""
 from __future__ import annotations
 
 from pathlib import Path
@@ -15,8 +15,6 @@ APP_OF = {"attic": "garden", "cellar": "orchard"}
 
 
 class Pair(Street):
-    """On a flat network, because the release has no peer port."""
-
     def __init__(self, lab: Lab, older: Path) -> None:
         super().__init__(lab, "flat", True, older)
         self.passwords: dict[str, str] = {}

@@ -119,15 +119,6 @@ def closed_to_outsiders(street: Street) -> None:
 
 def become_backup_neighbour(street: Street) -> None:
     attic, cellar = street.homes
-    if street.older:
-        cellar.sh("cloudy module enable copies; cloudy module config copies offer.room=2g")
-        attic.sh("cloudy module enable copies; cloudy module enable watch")
-        cellar.sh("cloudy module enable watch")
-        until("attic asks for room", lambda: attic.sh("cloudy agreements ask cellar copies"))
-        cellar.sh("cloudy copies allow attic 2g")
-        attic.sh("cloudy agreements ask cellar watch")
-        until("cellar watches", lambda: cellar.sh("cloudy watch allow attic"))
-        return
     agree(attic, cellar, "backup", "--room 2g")
     for kind in ("copies", "watch"):
         until(f"that yes grants {kind}", lambda: agreed(cellar, attic, kind, "granted"))
@@ -136,8 +127,7 @@ def become_backup_neighbour(street: Street) -> None:
 def copies(street: Street) -> None:
     attic, cellar = street.homes
     become_backup_neighbour(street)
-    if not street.older:
-        until("cellar serves attic's names", lambda: cellar.sh(f"host {APP} 127.0.0.1"))
+    until("cellar serves attic's names", lambda: cellar.sh(f"host {APP} 127.0.0.1"))
     attic.sh("cloudy module config copies own.trials=false; cloudy backup create garden")
     until("cellar has the backups", lambda: "has copies of all" in attic.sh("cloudy copies now"))
     street.visitor.sh("cat >sheet", attic.sh("cloudy copies sheet"))
@@ -179,8 +169,7 @@ def failover(street: Street) -> None:
     attic, cellar = street.homes
     until("cellar has HTTPS", lambda: "https://cellar" in str(cellar.api("/v1/modules/web")))
     until("attic asks for a standby", lambda: attic.sh("cloudy standin ask garden cellar --silence=5m"))
-    allow = "cloudy standin allow attic/garden" if street.older else "cloudy agreements allow attic standin"
-    until("cellar agrees", lambda: cellar.sh(allow))
+    until("cellar agrees", lambda: cellar.sh("cloudy agreements allow attic standin"))
     apps = "/v1/modules/standin/apps"
     until("it is ready", lambda: [app["state"] for app in cellar.api(apps)["apps"]] == ["ready"])
     attic.cut_power()

@@ -21,7 +21,7 @@ NETWORKS: dict[str, list[str]] = {
     "ipv6": [],
     "dual": [],
 }
-OLD_PORTS = "5481,6180,7047"
+OPTIONAL_PORTS = "5481,6180,7047"
 MINIUPNPD = """
 ext_ifname=eth0
 listening_ip=br0
@@ -83,8 +83,8 @@ class Street:
         self.connect(box, "192.168.1.50" if box.router else f"{self.prefix}{number}")
         if self.network == "dual":
             box.sh(f"ip address add fd42::{number}/64 nodad dev eth0")
-        for program in () if self.older else ("iptables", "ip6tables"):
-            box.sh(f"{program} -A INPUT -i eth0 -p tcp -m multiport --dports {OLD_PORTS} -j DROP")
+        for program in ("iptables", "ip6tables"):
+            box.sh(f"{program} -A INPUT -i eth0 -p tcp -m multiport --dports {OPTIONAL_PORTS} -j DROP")
         return box
 
     def connect(self, box: Host, address: str) -> None:
@@ -131,8 +131,6 @@ class Street:
             how = "--community street"
             if box is not hub:
                 how = re.findall("--invitation .*", hub.sh("cloudy invite"))[0]
-            if self.tree(box.name):
-                how = re.sub(r"\+.*/", "/", how)  # Older releases read one address.
             if self.modules and box in self.homes:
                 start_docker(box)
                 how += " --engine /var/run/docker.sock"
@@ -147,7 +145,7 @@ class Street:
         for box in self.homes:
             if box.router:
                 self.open_way(box, box.router)
-            elif not self.older:
+            else:
                 reached(box, "direct")
 
     def sign_homes(self) -> str:

@@ -7,7 +7,7 @@
   ipv6       one subnet without IPv4, outside the private ranges
   dual       one subnet with IPv4 and IPv6
 
-Every box drops connections to the five ports that the peer port replaces.
+Every box drops connections to the ports that are optional beside the peer port.
 """
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from pathlib import Path
 import pytest
 from lab import Lab
 
-from . import addresses, features, releases
+from . import addresses, features, last_release
 from .street import Street
 
 
@@ -51,6 +51,6 @@ def test_network(tree_lab: Lab, network: str, older: Path | None, pytestconfig: 
         check(street)
 
 
-@pytest.mark.skipif("not config.option.releases", reason="needs --releases")
-def test_beside_releases(tree_lab: Lab, pytestconfig: pytest.Config) -> None:
-    releases.run(tree_lab, pytestconfig.option.releases)
+@pytest.mark.skipif("not config.option.older", reason="needs --older")
+def test_beside_the_last_release(tree_lab: Lab, older: Path) -> None:
+    last_release.run(tree_lab, older)

@@ -48,17 +48,11 @@ def compose(name: str) -> str:
     return COMPOSE.format(name=name, image=IMAGE, port=PORTS[name], health=HEALTH if name == "notes" else "")
 
 
-def offers(box: Box, module: str) -> bool:
-    """Tells whether the Cloudy of a box has a module."""
-    return any((box.tree / "lib").glob(f"cloudy-services-{module}-*.jar"))
-
-
 def configure(box: Box) -> None:
     """Writes what a node's owner does."""
     etc = box.disk / "etc"
     etc.mkdir(exist_ok=True)
     joined = ", ".join(f"{NETWORK}.{number}:7946" for number in range(1, len(SERVICES) + 1))
-    services = [line for line in SERVICES[box.name] if offers(box, line.partition(":")[0])]
     lines = [
         f"node: {{name: {box.name}, data: /mnt/cloudy, community: village}}",
         f'gossip: {{bind: "0.0.0.0:7946", join: [{joined}]}}',
@@ -66,13 +60,10 @@ def configure(box: Box) -> None:
         f"""containers: {{engine: "{'unix:///run/docker.sock' if 'engine' in box.programs else ''}"}}""",
         'api: {listen: "127.0.0.1:7000", socket: /run/cloudy.sock}',
         "services:",
-        *("  " + line for line in services),
+        *("  " + line for line in SERVICES[box.name]),
+        f'alerts: {{to: ["http://{NETWORK}.254:8025/{box.name}"]}}',
     ]
-    if offers(box, "web"):  # Alerts came with the same release.
-        lines.append(f'alerts: {{to: ["http://{NETWORK}.254:8025/{box.name}"]}}')
     (etc / "cloudy.yaml").write_text("\n".join(lines) + "\n")
-    if box.tree != box.newest:
-        run("sync", "-f", str(etc))  # The newest sees to that itself.
 
 
 def load_image(box: Box) -> None:
@@ -125,7 +116,6 @@ def upgrade(box: Box) -> None:
 def settle(village: Village) -> None:
     """What its people do on the first day."""
     attic, cellar, mill = village.boxes.values()
-    began_older = attic.tree != attic.newest
     attic.run_docker()
     load_image(attic)
     start_agents(village)
@@ -137,23 +127,11 @@ def settle(village: Village) -> None:
         attic.told("backup", "create", name)
     attic.told("user", "add", "maria", "--password-file", "/mnt/password")
     share(attic, cellar)
-    # The first release had no copies and no front door: who wants them upgrades.
-    for box in village.boxes.values():
-        if not offers(box, "copies"):
-            upgrade(box)
-            must(box, "members")
     for friend in (cellar, mill):
         must(attic, "copies", "ask", friend.name, "600m")
         friend.told("copies", "allow", "attic", "600m")
     have_a_padlock(village, attic)
     must(attic, "web", "allow", "diary", "maria")
-    if attic.tree != attic.newest:
-        # A released one cannot keep the pace of the nights. Its backups and copies live on.
-        attic.told("copies", "now", seconds=300)
-        upgrade(attic)
-    if began_older:
-        for name in ("notes", "diary"):
-            must(attic, "backup", "create", name)  # As its owner is told: the old ones lack the image.
     usb.buy(attic)
     must(attic, "copies", "add", usb.NAME, usb.PLACE)
 
@@ -172,6 +150,5 @@ def share(one: Box, other: Box) -> None:
     must(other, "sync", "accept", one.name)
     if not within(120, lambda: bool(other.api(OFFERS).get("folders"))):
         raise Failure(f"{other.name} is offered no folder")
-    # The first release knows a folder by its ID alone.
     offered = other.api(OFFERS)["folders"][0]["folder"]
     must(other, "sync", "accept", "--folder", offered, "--path", f"/mnt/{PHOTOS}")

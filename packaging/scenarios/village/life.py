@@ -8,7 +8,6 @@ from collections.abc import Iterator
 from lab.commands import within
 
 from . import people
-from .first_day import upgrade
 from .troubles import TROUBLES
 from .village import Village
 
@@ -64,15 +63,6 @@ class Life:
                 wrong = list(people.proofs(self.village))
         return wrong
 
-    def upgrade_if_failing(self, complaint: str) -> None:
-        """Nobody can mend a release any more: its owner upgrades, and that must help."""
-        for box in self.village.boxes.values():
-            # A release may say "ok" of a name server that knows no name.
-            faults = (f" of {box.name} is running, failing", f"{box.name} says that ")
-            if box.tree != box.newest and any(fault in complaint for fault in faults):
-                upgrade(box)
-                self.say(f"{box.name} gets the newest Cloudy for that")
-
     def restart_if_told(self) -> None:
         """An agent may not restart the engine: its owner does, who has read that in an alert."""
         for name, told in self.village.troubled().items():
@@ -92,7 +82,6 @@ class Life:
             if first and first not in told and time.monotonic() - begun > SOON:
                 self.say("not yet: " + first)
                 told.add(first)
-                self.upgrade_if_failing(first)
             self.restart_if_told()
             return not first
 

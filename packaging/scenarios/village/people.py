@@ -266,8 +266,8 @@ def states(village: Village) -> Iterator[str]:
             if not modules:
                 yield f"the agent of {box.name} does not answer"
             for it in modules:
-                # Its other issues are judged as alerts. Older releases do not say "serving".
-                well = it["phase"] == "running" and it.get("serving", it["health"] == "ok")
+                # Its other issues are judged as alerts.
+                well = it["phase"] == "running" and it["serving"]
                 if it["enabled"] and not well and not of_absent(village, it["evidence"]):
                     yield f"{it['id']} of {box.name} is {it['phase']}, {it['health']}: {it['evidence']}"
     if village.boxes["attic"].is_on:

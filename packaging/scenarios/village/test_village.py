@@ -31,7 +31,7 @@ def test_village(tree: Path, pytestconfig: pytest.Config) -> None:
     folder = Path(tempfile.mkdtemp(prefix="village-", dir="/var/tmp"))
     folder.chmod(0o755)  # Some programs of the boxes have users of their own.
     print(f"seed {chosen.seed}, logs in {folder}", flush=True)
-    made = Made(tree, chosen.older, [Path("/"), *chosen.debian])
+    made = Made(tree, [chosen.older] if chosen.older else [], [Path("/"), *chosen.debian])
     chance = random.Random(chosen.seed)
     with closing(Village.build(folder, made, chance)) as village:
         try:

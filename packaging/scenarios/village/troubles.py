@@ -208,7 +208,7 @@ def read_only(village: Village, chance: random.Random) -> Iterator[str]:
     box.ask("sh", "-c", f"echo 1 >/sys/fs/ext4/{device}/trigger_fs_error")
     yield f"the disk of {box.name} takes no more changes"
     # Released ones believe the kernel, and newer kernels say that all is well.
-    if box.tree == box.newest and not within(90, lambda: bool(village.troubled()[box.name])):
+    if not within(90, lambda: bool(village.troubled()[box.name])):
         raise Complaint(f"{box.name} did not alert of a disk that takes no more changes")
     box.cut_power()
     box.turn_on()

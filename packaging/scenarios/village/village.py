@@ -16,7 +16,7 @@ from .box import Box, Bridge
 NETWORK = "10.66.7"
 ZONE = "cloudy.internal"
 DAY = 86400
-# What runs on each box. Keys that a released version does not know are added when it is upgraded.
+# What runs on each box.
 SERVICES = {
     "attic": ["copies: {enabled: true}", "web: {enabled: true}"],
     "cellar": ["copies: {enabled: true, offer: {room: 900m}}", "bind: {enabled: true}"],
@@ -75,10 +75,8 @@ class Village:
                 box = Box(village.bridge, folder, name, number, tree, debian, made.newest)
                 village.boxes[name] = box
                 box.turn_on()
-            # Released versions neither learn their router's address nor tell others theirs.
-            if all(box.tree == made.newest for box in village.boxes.values()):
-                for name in ("attic", "cellar"):
-                    village.boxes[name].get_router()
+            for name in ("attic", "cellar"):
+                village.boxes[name].get_router()
         except BaseException:
             village.close()
             raise

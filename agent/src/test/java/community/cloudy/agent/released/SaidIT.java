@@ -16,21 +16,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** Repeats to an agent, byte for byte, what nodes of each release said when they joined. */
+/** Repeats to an agent, byte for byte, what a node of the last release said when it joined. */
 @Timeout(600)
 final class SaidIT {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
   @TempDir private Path folder;
 
-  @ParameterizedTest
-  @MethodSource("community.cloudy.agent.released.Releases#nodes")
-  void anOldNodeAndWhatItAnnouncesAreKnown(Path release) throws Exception {
+  @Test
+  void aNodeOfTheLastReleaseAndWhatItAnnouncesAreKnown() throws Exception {
+    Path release = Releases.last();
     Exec.run("tar", "-xzf", release.resolve("left.tar.gz").toString(), "-C", folder.toString());
     int port = Ports.free();
     String key = ", encrypt_key_file: " + folder.resolve("etc/attic/gossip.key");
@@ -48,13 +47,11 @@ final class SaidIT {
       await()
           .atMost(Duration.ofMinutes(1))
           .until(() -> agent.run("services").output().contains("The roof"));
-      // By this, others know to leave out what it could not read.
-      String attic = agent.run("members", "--name", "attic", "-o", "json").output();
-      assertThat(attic).contains("\"" + Dads.TAG + "\"");
-      assertThat(attic.contains(Dads.RELEASE_TAG))
-          .isEqualTo(!release.endsWith("728afe9") && !release.endsWith("7a8fc3a"));
+      assertThat(agent.run("members", "--name", "attic", "-o", "json").output())
+          .contains("\"" + Dads.TAG + "\"", Dads.RELEASE_TAG);
+      // Without these, that release would leave fields out, and announce without a bundle.
       assertThat(agent.run("members", "--name", "cellar", "-o", "json").output())
-          .contains(Dads.RELEASE_TAG);
+          .contains(Dads.RELEASE_TAG, Dads.SYNC_TAG);
     }
   }
 

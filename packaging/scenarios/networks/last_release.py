@@ -1,4 +1,4 @@
-"""Today's build in one community with live nodes of released builds."""
+"""Today's build in one community with a live node of the last release."""
 
 from __future__ import annotations
 
@@ -10,27 +10,20 @@ from lab.link import make_switch, plug
 from .street import agreed
 
 
-def has(box: Host, module: str) -> bool:
-    return f"cloudy-services-{module}-" in box.sh("ls /mnt/lib")
-
-
-def join(lab: Lab, switch: Host, trees: list[Path]) -> list[Host]:
+def join(lab: Lab, switch: Host, older: Path) -> list[Host]:
     make_switch(switch, "10.138.0.254")
-    boxes = [lab.host("today"), *(lab.host(f"release{i + 1}", tree) for i, tree in enumerate(trees))]
+    boxes = [lab.host("today"), lab.host("release", older)]
     for number, box in enumerate(boxes):
         plug(box, switch, f"10.138.0.{number + 1}")
         if number:
             key = boxes[0].sh("cat /etc/cloudy/gossip.key")
             box.sh("install -m 600 -o cloudy /dev/stdin /etc/cloudy/gossip.key", key)
         box.sh(f"cloudy setup --yes --community street {f'--join {boxes[0].ip}' if number else ''}")
-        if has(box, "watch"):
-            box.sh("cat >/etc/cloudy/conf.d/00.yaml", f"alerts: {{to: ['http://{switch.ip}:8025/']}}")
+        box.sh("cat >/etc/cloudy/conf.d/00.yaml", f"alerts: {{to: ['http://{switch.ip}:8025/']}}")
         box.start_agent()
         box.sh(f"cloudy announce --type website --name page-of-{box.name} --port 8080")
-        if has(box, "copies"):
-            box.sh("cloudy module enable copies; cloudy module config copies offer.room=4g own.trials=false")
-        if has(box, "watch"):
-            box.sh("cloudy module enable watch")
+        box.sh("cloudy module enable copies; cloudy module config copies offer.room=4g own.trials=false")
+        box.sh("cloudy module enable watch")
     return boxes
 
 
@@ -73,15 +66,13 @@ def upgrade(old: Host, today: Host, switch: Host) -> None:
     until("and end at both nodes", lambda: states() == ["ended"] * 4)
 
 
-def run(lab: Lab, trees: list[Path]) -> None:
-    """Checks both directions, with the modules' own commands and ports."""
+def run(lab: Lab, older: Path) -> None:
+    """Checks both directions, with the modules' own commands."""
     switch = lab.host("switch")
-    today, *released = join(lab, switch, trees)
-    for old in released:
-        for check in (discovery, *(it for it in (copies, watch) if has(old, it.__name__))):
-            check(today, old)
-            check(old, today)
-            if check is not discovery:
-                until("it is among the agreements", lambda: agreed(today, old, check.__name__, "granted"))
-        if has(old, "watch"):
-            upgrade(old, today, switch)
+    today, old = join(lab, switch, older)
+    for check in (discovery, copies, watch):
+        check(today, old)
+        check(old, today)
+    for kind in ("copies", "watch"):
+        until(f"{kind} is among the agreements", lambda: agreed(today, old, kind, "granted"))
+    upgrade(old, today, switch)
