@@ -11,7 +11,7 @@
 
   <artifactId>cloudy-java-linters</artifactId>
   <packaging>pom</packaging>
-  <name>Cloudy: what packaging/pool/lint-java and lint-api run</name>
+  <name>Cloudy: what packaging/pool/lint-java runs</name>
 
   <properties>
     <!-- They disagree on the versions of what they need; nothing of it is shipped. -->
@@ -28,23 +28,6 @@
       <groupId>com.uber.nullaway</groupId>
       <artifactId>nullaway</artifactId>
       <version>0.14.3</version>
-    </dependency>
-    <dependency>
-      <groupId>com.github.siom79.japicmp</groupId>
-      <artifactId>japicmp</artifactId>
-      <version>0.27.0</version>
-    </dependency>
-    <!-- lint-api compiles the sources of releases, which use this transport. -->
-    <dependency>
-      <groupId>com.github.docker-java</groupId>
-      <artifactId>docker-java-transport-zerodep</artifactId>
-      <version>${docker-java.version}</version>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
   </dependencies>
 

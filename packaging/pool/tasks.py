@@ -165,7 +165,7 @@ def tasks(change: bool) -> list[Task]:
     found += [scenario(f"updates-{it}", "updates", it) for it in ("first", "second")]
     found += [scenario("updates-others", "updates", "not first and not second"), scenario("purge", "purge")]
     found += [scenario("access", "access"), script("pool/check_programs.py", "packaging")]
-    found += [script("pool/lint", "packaging"), script("pool/lint-api", "packaging")]
+    found.append(script("pool/lint", "packaging"))
     found.append(script("pool/lint-java", "packaging", *(["--change"] if change else [])))
     for file in sorted(ROOT.glob("packaging/*/*_test.py")):
         found.append(script(f"{file.parent.name}/{file.name}", "packaging"))

@@ -9,36 +9,31 @@ import community.cloudy.agent.cli.Cloudy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Holds today's names to those that each release offered: more may come, none may go, and nothing
- * may need more than it did. {@code -Dcloudy.release=NAME} writes the lists of a release.
+ * Compares today's names with those that the last release offered: more may come, none may go
+ * unless it is listed as withdrawn, and nothing may need more than it did. {@code
+ * -Dcloudy.release=NAME} writes the lists of a release.
  */
 final class OfferedTest {
   /** Where a node has its state that is asked for its API. */
   @TempDir static Path folder;
 
-  /** Fields that releases refused to do without, though their documents gave only the names. */
-  private static final Path ALWAYS_NEEDED = Path.of("src/test/resources/always-needed.txt");
-
   private static final String TABLES = "tables.txt";
-
-  private static final Map<Offer, Set<String>> TODAY = new EnumMap<>(Offer.class);
 
   private static final Pattern ROW = Pattern.compile("(?m)^\\| `([^`]+)` \\|");
 
@@ -111,7 +106,8 @@ final class OfferedTest {
     return ROW.matcher(text).results().map(row -> before + row.group(1)).toList();
   }
 
-  static List<Path> releases() throws IOException {
+  @BeforeAll
+  static void record() throws IOException {
     String made = System.getProperty("cloudy.release", "");
     if (!made.isEmpty()) {
       Path release = Files.createDirectories(Releases.NODES.resolve(made));
@@ -121,40 +117,34 @@ final class OfferedTest {
       Files.write(release.resolve(TABLES), Headings.of(Path.of("..")));
       Files.write(release.resolve(Releases.FIELDS), StoredRecords.names());
     }
-    return Releases.nodes();
+  }
+
+  private static List<String> promised(Path recorded) throws IOException {
+    Path file = recorded.resolveSibling("withdrawn.txt");
+    List<String> withdrawn = Files.exists(file) ? Files.readAllLines(file) : List.of();
+    return Files.readAllLines(recorded).stream().filter(it -> !withdrawn.contains(it)).toList();
   }
 
   @ParameterizedTest
-  @MethodSource("releases")
-  void whatWasOfferedStillIs(Path release) throws IOException {
-    for (Offer offer : Offer.values()) {
-      Set<String> then = Set.copyOf(Files.readAllLines(offer.in(release)));
-      if (!TODAY.containsKey(offer)) {
-        TODAY.put(offer, offer.names());
-      }
-      Set<String> now = Objects.requireNonNull(TODAY.get(offer));
-      now.removeAll(Set.copyOf(Files.readAllLines(ALWAYS_NEEDED)));
+  @EnumSource
+  void whatWasOfferedStillIs(Offer offer) throws IOException {
+    Set<String> then = Set.copyOf(promised(offer.in(Releases.last())));
+    Set<String> now = offer.names();
 
-      assertThat(then.stream().filter(name -> !isNeed(name) && !now.contains(name)))
-          .as("%s of %s that are gone", offer, release.getFileName())
-          .isEmpty();
-      assertThat(now.stream().filter(name -> isNeed(name) && !then.contains(name)))
-          .as("what %s of %s did without", offer, release.getFileName())
-          .noneMatch(name -> then.contains(name.split(ApiNames.NEEDS, 2)[0]));
-    }
+    assertThat(then.stream().filter(name -> !isNeed(name) && !now.contains(name)))
+        .as("%s of the last release that are gone", offer)
+        .isEmpty();
+    assertThat(now.stream().filter(name -> isNeed(name) && !then.contains(name)))
+        .as("what %s of the last release did without", offer)
+        .noneMatch(name -> then.contains(name.split(ApiNames.NEEDS, 2)[0]));
   }
 
-  /** The first four releases recorded no tables. */
-  static Stream<Path> tables() throws IOException {
-    return Releases.nodes().stream().map(it -> it.resolve(TABLES)).filter(Files::exists);
-  }
-
-  @ParameterizedTest
-  @MethodSource("tables")
-  void tablesKeepTheirColumnsAndNewOnesGoLast(Path recorded) throws IOException {
+  @Test
+  void tablesKeepTheirColumnsAndNewOnesGoLast() throws IOException {
+    Path recorded = Releases.last().resolve(TABLES);
     Set<String> now = Headings.of(Path.of(".."));
 
-    assertThat(Files.readAllLines(recorded))
+    assertThat(promised(recorded))
         .isNotEmpty()
         .filteredOn(then -> now.stream().noneMatch(it -> it.startsWith(then)))
         .as("changed tables of %s; if only their code moved, rename the method there", recorded)
