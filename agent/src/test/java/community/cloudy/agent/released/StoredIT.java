@@ -130,6 +130,9 @@ final class StoredIT {
             tenantsAgreementsAndStackRecordsAreKept(box);
           }
         }
+        if (Files.exists(release.resolve(Releases.FIELDS))) {
+          familyAndFriendsAreKept(box);
+        }
         copiesAreFetchedAndGoOn(box);
         assertThat(attic.log() + roof.log()).doesNotContain(" error ", "damaged");
       }
@@ -179,6 +182,13 @@ final class StoredIT {
           .containsPattern("copies .*granted")
           .containsPattern("standin .*granted");
     }
+  }
+
+  private static void familyAndFriendsAreKept(Box box) {
+    assertThat(box.cloudy("user", "family"))
+        .containsPattern("berta +guest +yes\n")
+        .containsPattern("quim +guest +no\n");
+    assertThat(box.cloudy("user", "profile", "berta")).contains("Berta Puig");
   }
 
   private static void copiesAreFetchedAndGoOn(Box box) {
