@@ -132,7 +132,8 @@ final class ModulesBinding {
   private static Optional<ModuleConfig> module(
       Yaml.Fields written, ServiceModule<?, ?> module, Problems problems) {
     try {
-      return Optional.of(ModulesConfig.read(module, (ObjectNode) json(written)));
+      ObjectNode section = (ObjectNode) json(written);
+      return Optional.of(ModulesConfig.read(module, section.remove(module.retiredKeys())));
     } catch (SettingsException e) {
       for (SettingsException.Problem problem : e.problems()) {
         problems.add(origin(written, problem.pointer()), message(module, problem));

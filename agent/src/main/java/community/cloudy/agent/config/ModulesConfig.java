@@ -102,7 +102,7 @@ public record ModulesConfig(
    */
   public static ModuleConfig read(ServiceModule<?, ?> module, ObjectNode section) {
     ObjectNode shared = section.deepCopy().retain(SHARED);
-    ObjectNode own = section.deepCopy().remove(SHARED).remove(module.retiredKeys());
+    ObjectNode own = section.deepCopy().remove(SHARED);
     Shared host = Settings.bind(Shared.class, shared);
     List<RunMode> modes = module.descriptor().modes().stream().sorted().toList();
     RunMode run = host.run().orElse(modes.get(0));

@@ -128,6 +128,8 @@ final class ModuleCommandsTest {
     assertThat(shell.err()).contains("word must be on one line, of at most 40 characters");
     assertThat(shell.run("module", "config", "echo", "wrod=x")).isEqualTo(1);
     assertThat(shell.err()).contains("wrod is not a known key. Did you mean word?");
+    assertThat(shell.run("module", "config", "echo", "volume=3")).isEqualTo(1);
+    assertThat(shell.err()).contains("volume is not a known key.");
     assertThat(dropIn()).hasContent(before);
     assertThat(run("module", "show", "echo")).contains("it says hello");
   }

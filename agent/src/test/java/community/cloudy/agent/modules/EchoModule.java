@@ -48,7 +48,15 @@ public final class EchoModule implements ServiceModule<EchoModule.Words, EchoMod
   }
 
   @Override
+  public Set<String> retiredKeys() {
+    return Set.of("volume");
+  }
+
+  @Override
   public Echo start(Words settings, ModuleContext context) {
+    if (settings.word().equals("outdated")) {
+      throw new NoClassDefFoundError("community/cloudy/Gone");
+    }
     return new Echo(checked(settings));
   }
 

@@ -46,7 +46,7 @@ public interface ServiceModule<C extends Record, I extends ServiceInstance<C>> {
 
   /**
    * Returns the keys that were removed from {@link #settings}. Stored files may still have them, so
-   * they are ignored with a warning instead of refused.
+   * they are ignored there with a note. A request that sets one is refused.
    */
   default Set<String> retiredKeys() {
     return Set.of();
