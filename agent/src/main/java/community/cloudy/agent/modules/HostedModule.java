@@ -153,7 +153,9 @@ final class HostedModule<C extends Record, I extends ServiceInstance<C>> {
       failed(Message.from(e));
     } catch (RuntimeException | LinkageError e) {
       log.error("Module failed module={}", id(), e);
-      failed(Message.of("it-failed", e));
+      boolean lacksCode =
+          e instanceof NoClassDefFoundError || e instanceof IncompatibleClassChangeError;
+      failed(lacksCode ? Message.of("module-needs-rebuild", e) : Message.of("it-failed", e));
     }
   }
 

@@ -55,6 +55,12 @@ final class HostedModuleTest {
     assertThatThrownBy(askWhileStarting("bad")::get).hasMessageContaining("it is a bad word");
   }
 
+  @Test
+  void aPluginThatNeedsARemovedClassIsToldToBeRebuilt() {
+    assertThatThrownBy(askWhileStarting("outdated")::get)
+        .hasMessageContainingAll("another version of Cloudy", "community/cloudy/Gone");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"stop", "close", "bad"})
   void workThatAModuleForgetsEndsWithItsStopOrFailedStart(String word) {
