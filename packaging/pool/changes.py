@@ -24,14 +24,17 @@ def is_in(name: str, folder: str) -> bool:
 
 
 def git(root: Path, *arguments: str) -> str:
+    """Returns nothing if it fails, or for sources that only lie inside another project's checkout."""
+    if not (root / ".git").exists():
+        return ""
     done = subprocess.run(["git", *arguments], cwd=root, capture_output=True, text=True, check=False)
     return done.stdout if done.returncode == 0 else ""
 
 
 def base(root: Path) -> str:
-    """Returns where HEAD left $CLOUDY_TEST_SINCE, or else its remote; without either, HEAD itself."""
+    """Returns where HEAD left $CLOUDY_TEST_SINCE, or else origin's main branch; without either, HEAD."""
     named = os.environ.get("CLOUDY_TEST_SINCE")
-    others = [named] if named else ["origin/HEAD", "@{upstream}", "HEAD"]
+    others = [named] if named else ["origin/HEAD", "origin/main", "HEAD"]
     return next(filter(None, (git(root, "merge-base", "HEAD", it).strip() for it in others)), "")
 
 
@@ -78,9 +81,9 @@ class Changes:
 
 
 if __name__ == "__main__":
-    project = Path(__file__).resolve().parents[2]
-    if not (project / ".git").exists():
-        sys.exit("Only a git checkout tells what has changed. Run ./test or ./test all instead.")
-    if not base(project):
-        sys.exit(f"HEAD has no history in common with {os.environ.get('CLOUDY_TEST_SINCE') or 'any commit'}.")
-    print(f"Testing what differs from {base(project)[:9]}, or from when its tests last passed here.")
+    project, since = Path(__file__).resolve().parents[2], os.environ.get("CLOUDY_TEST_SINCE")
+    if not (commit := base(project)):
+        sys.exit(f"There is no commit {since or 'HEAD'} in the history of this checkout.")
+    print(f"Testing what differs from {commit[:9]}, or from when its tests last passed here.")
+    if not since and commit == git(project, "rev-parse", "HEAD").strip():
+        print("That is HEAD. To include commits, name an earlier one, as in: ./test changed HEAD~3")

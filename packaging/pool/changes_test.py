@@ -10,6 +10,7 @@ from pathlib import Path
 from unittest.mock import patch
 
 from changes import CORE, Changes
+from resume import clean_commit
 from tags import modules_of
 from tasks import ROOT, tasks
 
@@ -120,6 +121,18 @@ class ChangesTest(unittest.TestCase):
         self.assertEqual(self.differing(), [])
         self.write("shed/src/more.txt", "")
         self.assertEqual(self.differing(), ["shed/src"])
+
+    def test_pushed_commits_differ_from_the_main_branch(self) -> None:
+        self.git("update-ref", "refs/remotes/origin/main", "HEAD")
+        self.git("remote", "set-head", "origin", "--delete")
+        self.write("shed/src/more.txt", "")
+        self.commit()
+        self.git("push", "--set-upstream", "origin", "HEAD:refs/heads/work")
+        self.assertEqual(self.differing(), ["shed/src"])
+
+    def test_sources_inside_another_checkout_have_no_commit(self) -> None:
+        self.assertTrue(clean_commit(self.root))
+        self.assertEqual(clean_commit(self.root / "shed"), "")
 
     def test_what_was_committed_since_a_named_commit_differs(self) -> None:
         self.git("remote", "remove", "origin")
