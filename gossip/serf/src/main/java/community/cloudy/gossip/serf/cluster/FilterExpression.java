@@ -9,12 +9,12 @@ import community.cloudy.gossip.serf.SerfException;
  * Compiles the regular expressions with which other nodes and clients select members.
  *
  * <p>RE2/J matches in linear time, but does not bound what it compiles: it writes every repeat out,
- * and recurses once for each step. The text is checked without parsing it, so a bracket or count
- * that is only a literal counts too, and no spelling can hide one.
+ * and recurses once for each step. The text is checked without parsing it, so a parenthesis or
+ * count that is only a literal counts too, and no spelling can hide one.
  */
 public final class FilterExpression {
-  // The first three keep the recursion within half of a thread's stack of 256 KiB.
-  static final int MAX_BRACKETS = 32;
+  // The first three keep the recursion well within a thread's stack of 256 KiB.
+  static final int MAX_PARENTHESES = 32;
   static final int MAX_COUNT = 128;
   static final int MAX_STEPS = 500;
   private static final int MAX_EXPANDED_LENGTH = 20_000;
@@ -35,8 +35,8 @@ public final class FilterExpression {
    * @throws SerfException if it is not valid, or too large
    */
   public static Pattern compile(String expression) {
-    if (expression.chars().filter(it -> it == '(').count() > MAX_BRACKETS) {
-      throw refusal("it has more than " + MAX_BRACKETS + " opening brackets");
+    if (expression.chars().filter(it -> it == '(').count() > MAX_PARENTHESES) {
+      throw refusal("it has more than " + MAX_PARENTHESES + " opening parentheses");
     }
     if (expandedLength(expression) > MAX_EXPANDED_LENGTH) {
       throw tooLarge();

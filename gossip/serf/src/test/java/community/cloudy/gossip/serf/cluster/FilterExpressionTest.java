@@ -1,7 +1,7 @@
 package community.cloudy.gossip.serf.cluster;
 
-import static community.cloudy.gossip.serf.cluster.FilterExpression.MAX_BRACKETS;
 import static community.cloudy.gossip.serf.cluster.FilterExpression.MAX_COUNT;
+import static community.cloudy.gossip.serf.cluster.FilterExpression.MAX_PARENTHESES;
 import static community.cloudy.gossip.serf.cluster.FilterExpression.MAX_STEPS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -60,13 +60,13 @@ final class FilterExpressionTest {
     assertThatThrownBy(() -> FilterExpression.compile("^".repeat(1000)))
         .hasMessageContaining("too large");
     assertThatThrownBy(() -> FilterExpression.compile("(".repeat(2000) + ")".repeat(2000)))
-        .hasMessageContaining("opening brackets");
+        .hasMessageContaining("opening parentheses");
   }
 
   static List<String> deepest() {
     return List.of(
         "^".repeat(MAX_STEPS - 2),
-        "(".repeat(MAX_BRACKETS) + "a{0," + MAX_COUNT + "}" + ")*".repeat(MAX_BRACKETS));
+        "(".repeat(MAX_PARENTHESES) + "a{0," + MAX_COUNT + "}" + ")*".repeat(MAX_PARENTHESES));
   }
 
   @ParameterizedTest

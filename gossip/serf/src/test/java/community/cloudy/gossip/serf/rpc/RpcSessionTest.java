@@ -123,7 +123,7 @@ class RpcSessionTest {
     String nested = "(".repeat(2000) + ")".repeat(2000);
 
     client.send("members-filtered", 1, "Name", nested, "Status", "", "Tags", Map.of());
-    assertThat(client.error()).contains("more than 32 opening brackets");
+    assertThat(client.error()).contains("more than 32 opening parentheses");
     assertThat(client.map()).isEqualTo(Map.of("Members", List.of()));
     client.send("members-filtered", 2, "Name", "[", "Status", "", "Tags", Map.of());
     assertThat(client.error()).contains("missing closing ]");
