@@ -66,7 +66,8 @@ public record Account(
     return uuids.stream().findFirst().map(Account::idOf).orElse(id);
   }
 
-  static String idOf(String text) {
+  /** Returns the id that follows from a UUID or another text. */
+  public static String idOf(String text) {
     return HexFormat.of().formatHex(Opaque.digest(Secret.of(text)), 0, 12);
   }
 

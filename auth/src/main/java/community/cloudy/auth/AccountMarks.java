@@ -32,7 +32,9 @@ final class AccountMarks {
   private volatile String settings = "";
   private volatile String grants = "";
 
-  /** Returns the {@link Directory#settings} that the agent last started with; empty for none. */
+  /**
+   * Returns the {@link UserDirectory#settings} that the agent last started with; empty for none.
+   */
   String settings() {
     return settings;
   }
@@ -43,8 +45,8 @@ final class AccountMarks {
   }
 
   /**
-   * Tells whether the last start had {@link Directory#grants} of a role that {@code next} lacks.
-   * Earlier releases noted none.
+   * Tells whether the last start had {@link UserDirectory#grants} of a role that {@code next}
+   * lacks. Earlier releases noted none.
    */
   boolean isWithdrawn(Role role, Set<String> next) {
     return grants.lines().anyMatch(it -> it.startsWith(role.word() + " ") && !next.contains(it));

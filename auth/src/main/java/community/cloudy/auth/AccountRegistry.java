@@ -61,7 +61,6 @@ final class AccountRegistry {
     return new LineFile(path, Message.of("part-accounts"), HEADER, 10, 0, MAX_BYTES);
   }
 
-  /** Reads the active LDAP accounts of an agent that has other settings; changes nothing. */
   static List<Account> affectedBy(String settings, Path path) {
     LineFile file = fileAt(path);
     AccountMarks marks = new AccountMarks();

@@ -39,7 +39,8 @@ public final class AccountService implements AutoCloseable {
   private final ScheduledExecutorService timer = TaskQueue.serial("ldap-recheck");
   private volatile Predicate<String> reserved = login -> false;
 
-  private AccountService(Path path, Optional<Directory> directory, AccountCredentials credentials) {
+  private AccountService(
+      Path path, Optional<? extends UserDirectory> directory, AccountCredentials credentials) {
     this.credentials = credentials;
     users = credentials.signIn().login().locals();
     registry = new AccountRegistry(path, users);
@@ -56,7 +57,7 @@ public final class AccountService implements AutoCloseable {
    */
   public static AccountService open(
       Path path,
-      Optional<Directory> directory,
+      Optional<? extends UserDirectory> directory,
       SignIn signIn,
       Sessions sessions,
       Tokens tokens,
@@ -78,15 +79,20 @@ public final class AccountService implements AutoCloseable {
     return service;
   }
 
-  private void applySettings(Optional<Directory> directory) {
+  /** Reads the active LDAP accounts of an agent that has other settings; changes nothing. */
+  public static List<Account> affectedBy(String settings, Path path) {
+    return AccountRegistry.affectedBy(settings, path);
+  }
+
+  private void applySettings(Optional<? extends UserDirectory> directory) {
     AccountMarks marks = registry.marks();
-    Set<String> grants = directory.map(Directory::grants).orElse(Set.of());
+    Set<String> grants = directory.map(UserDirectory::grants).orElse(Set.of());
     registry
         .all()
         .filter(it -> !it.isLocal() && it.exists() && marks.isWithdrawn(it.role(), grants))
         .toList()
         .forEach(this::distrustRole);
-    marks.setSettings(directory.map(Directory::settings).orElse(""), grants);
+    marks.setSettings(directory.map(UserDirectory::settings).orElse(""), grants);
     if (directory.isEmpty()) {
       registry
           .all()

@@ -15,7 +15,8 @@ public final class AuthException extends RefusedException {
     super(code, message, null);
   }
 
-  AuthException(Code code, Message message, Throwable cause) {
+  /** Makes one with its cause. */
+  public AuthException(Code code, Message message, Throwable cause) {
     super(code, message, cause);
   }
 

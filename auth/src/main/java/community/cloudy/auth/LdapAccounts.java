@@ -1,13 +1,11 @@
 package community.cloudy.auth;
 
-import com.unboundid.ldap.sdk.LDAPException;
 import community.cloudy.auth.AccountMarks.Mark;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +24,7 @@ final class LdapAccounts {
   private static final Duration RETRY = Duration.ofSeconds(30);
   private static final int MAX_ALIASES = 32;
 
-  private final Directory directory;
+  private final UserDirectory directory;
   private final AccountRegistry registry;
   private final AccountMarks marks;
   private final AccountCredentials credentials;
@@ -36,7 +34,7 @@ final class LdapAccounts {
   private volatile boolean idRead;
   private boolean closed;
 
-  LdapAccounts(Directory directory, AccountRegistry registry, AccountCredentials credentials) {
+  LdapAccounts(UserDirectory directory, AccountRegistry registry, AccountCredentials credentials) {
     this.directory = directory;
     this.registry = registry;
     marks = registry.marks();
@@ -89,8 +87,8 @@ final class LdapAccounts {
     return account;
   }
 
-  private synchronized Account link(EntryLookup.Present found) {
-    if (directory.lookup().seesGroups()) {
+  private synchronized Account link(UserDirectory.Present found) {
+    if (directory.seesGroups()) {
       return link(found.entry(), found.role(), found.tenant());
     }
     Role known =
@@ -187,10 +185,12 @@ final class LdapAccounts {
   }
 
   /** Looks as {@link #find} does, but makes no account. */
-  Optional<EntryLookup.Present> entry(LoginName name) {
-    return search(lease -> directory.lookup().find(lease, name))
-        .orElseThrow(
-            () -> new AuthException(Code.UNAVAILABLE, Message.of("account-name-unchecked")));
+  Optional<UserDirectory.Present> entry(LoginName name) {
+    UserDirectory.Presence answer =
+        noted(directory.find(name))
+            .orElseThrow(
+                () -> new AuthException(Code.UNAVAILABLE, Message.of("account-name-unchecked")));
+    return answer instanceof UserDirectory.Present found ? Optional.of(found) : Optional.empty();
   }
 
   /** Looks as {@link #find} does, but does not wait again for a directory that has just failed. */
@@ -205,7 +205,7 @@ final class LdapAccounts {
 
   /** Tells whether somebody who was not found may have an entry all the same. */
   boolean mayHideEntries() {
-    return isDown() || !directory.lookup().searchesAtLogin();
+    return isDown() || !directory.searchesAtLogin();
   }
 
   /** Makes a recheck that is still under way change nothing. */
@@ -224,8 +224,7 @@ final class LdapAccounts {
     return !isDown() && asked.putIfAbsent(question, now) == null;
   }
 
-  private <T> Optional<T> search(LdapServer.Work<T> work) {
-    Optional<T> answer = directory.search(work);
+  private <T> Optional<T> noted(Optional<T> answer) {
     failed = answer.isPresent() ? Instant.MIN : directory.clock().instant();
     return answer;
   }
@@ -254,42 +253,52 @@ final class LdapAccounts {
 
   /** Asks the directory about these accounts; tells whether it answered. */
   boolean recheck(List<Account> accounts) {
-    Optional<Map<Account, EntryLookup.Presence>> answers =
-        accounts.isEmpty() ? Optional.of(Map.of()) : search(lease -> ask(lease, accounts));
+    Optional<Map<Account, UserDirectory.Presence>> answers =
+        accounts.isEmpty() ? Optional.of(Map.of()) : noted(ask(accounts));
     answers.ifPresent(all -> all.forEach(this::apply));
     registry.saveIfPossible();
     return answers.isPresent();
   }
 
-  private Map<Account, EntryLookup.Presence> ask(Lease lease, List<Account> accounts)
-      throws LDAPException {
-    Map<Account, EntryLookup.Presence> answers = new HashMap<>();
-    EntryLookup lookup = directory.lookup();
+  private Optional<Map<Account, UserDirectory.Presence>> ask(List<Account> accounts) {
     Optional<String> known = registry.directoryId(directory.address());
-    Optional<String> id = lookup.directoryId(lease);
-    if (known.isEmpty()) {
-      id.ifPresent(first -> registry.setDirectoryId(directory.address(), first));
+    Optional<String> id = directory.id();
+    if (id.isEmpty()) {
+      return Optional.empty();
+    } else if (known.isEmpty()) {
+      setId(id.get());
     }
-    // A spare server that is no replica has the same people under other UUIDs.
-    boolean otherDatabase = known.isPresent() && !known.equals(id);
-    for (Account account : accounts) {
-      EntryLookup.Presence answer = lookup.recheck(lease, account);
-      if (!otherDatabase
-          || answer != EntryLookup.Missing.GONE
-          || lookup.find(lease, new LoginName(account.typed())).isEmpty()) {
-        answers.put(account, answer);
-      }
+    Optional<Map<Account, UserDirectory.Presence>> answers = directory.recheck(accounts);
+    if (known.isPresent() && !known.equals(id)) {
+      // A spare server that is no replica has the same people under other UUIDs.
+      answers.ifPresent(
+          all ->
+              all.entrySet()
+                  .removeIf(
+                      it -> it.getValue() == UserDirectory.Missing.GONE && hasName(it.getKey())));
     }
     return answers;
   }
 
-  private synchronized void apply(Account account, EntryLookup.Presence answer) {
+  private boolean hasName(Account account) {
+    return !directory
+        .find(new LoginName(account.typed()))
+        .equals(Optional.of(UserDirectory.Missing.GONE));
+  }
+
+  private void setId(String id) {
+    if (!id.isEmpty()) {
+      registry.setDirectoryId(directory.address(), id);
+    }
+  }
+
+  private synchronized void apply(Account account, UserDirectory.Presence answer) {
     try {
       if (closed || !registry.owner(account.login()).equals(Optional.of(account))) {
         log.debug("A recheck is out of date login={}", account.login());
-      } else if (answer instanceof EntryLookup.Present present) {
+      } else if (answer instanceof UserDirectory.Present present) {
         link(present);
-      } else if (answer == EntryLookup.Missing.GONE) {
+      } else if (answer == UserDirectory.Missing.GONE) {
         end(account, "no such entry");
       }
     } catch (AuthException e) {
@@ -301,11 +310,11 @@ final class LdapAccounts {
   /** Returns the directory's id, as last read if no server answers. */
   Optional<String> directoryId() {
     if (!idRead && isDue("")) {
-      search(directory.lookup()::directoryId)
+      noted(directory.id())
           .ifPresent(
               id -> {
                 idRead = true;
-                id.ifPresent(known -> registry.setDirectoryId(directory.address(), known));
+                setId(id);
                 registry.saveIfPossible();
               });
     }

@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
  * Lets people in by login and password: the throttle first, then the local user of that name, else
  * the directory, else, where none of its servers can be reached, the memory of the last days.
  * Writes each decision to the audit log, with the reason that the person is not told. Every refusal
- * costs the same work. Thread-safe; blocks as long as {@link Directory} and {@link PasswordHash}
- * do.
+ * costs the same work. Thread-safe; blocks as long as {@link UserDirectory} and {@link
+ * PasswordHash} do.
  */
 public final class Login {
   private static final Logger log = LoggerFactory.getLogger(Login.class);
@@ -51,7 +51,7 @@ public final class Login {
   public static Login of(
       Throttle throttle,
       LocalUsers locals,
-      Optional<Directory> directory,
+      Optional<? extends UserDirectory> directory,
       OfflineCache offline,
       PasswordHash hash,
       AuditLog audit) {
@@ -187,9 +187,9 @@ public final class Login {
       return new Judgement(new LoginResult.Rejected(refused.refusal()), no.why(), no.counts());
     }
     if (verdict instanceof Verdict.Unreachable unreachable) {
-      return recall(name, password, unreachable.why());
+      return recall(name, password, unreachable);
     }
-    Diagnosis why = ((Verdict.Unable) verdict).why();
+    Verdict.Unable why = (Verdict.Unable) verdict;
     return new Judgement(
         new LoginResult.Unavailable(why.reason(), why.remedy()), why.reason().toString(), false);
   }
@@ -211,7 +211,7 @@ public final class Login {
   }
 
   /** Asks the memory. A guess counts here, and looks the same as not being remembered. */
-  private Judgement recall(LoginName name, Secret password, Diagnosis why) {
+  private Judgement recall(LoginName name, Secret password, Verdict.Unreachable why) {
     return offline
         .verify(name, password)
         .filter(known -> LoginName.parse(known.person().login()).filter(locals::has).isEmpty())

@@ -12,9 +12,9 @@ import java.util.Optional;
  *
  * @param text 1 to 128 printable characters, NFKC, lower case, no blanks around
  */
-record LoginName(String text) {
+public record LoginName(String text) {
   /** Folds {@code typed}; empty if it cannot be anybody's name. */
-  static Optional<LoginName> parse(String typed) {
+  public static Optional<LoginName> parse(String typed) {
     if (typed.length() > Person.MAX_LOGIN) {
       return Optional.empty();
     }

@@ -84,14 +84,16 @@ public final class OfflineCache {
   }
 
   /**
-   * Reads {@code path}, which need not exist. Without a directory, or with {@link
-   * LdapConfig#offlineDays} zero, deletes it and remembers nobody. A damaged file is forgotten with
-   * a warning: it is a cache.
+   * Reads {@code path}, which need not exist. A damaged file is forgotten with a warning: it is a
+   * cache.
+   *
+   * @param origin identifies the directory and the roles
+   * @param life how long a login is remembered; zero deletes the file and remembers nobody
    */
   public static OfflineCache open(
       Path path,
-      Optional<LdapConfig> config,
-      Roles roles,
+      String origin,
+      Duration life,
       PasswordHash hash,
       InstantSource clock,
       SecureRandom random) {
@@ -101,8 +103,6 @@ public final class OfflineCache {
             Message.of("part-offline-logins"),
             "Cloudy: name:login:display:role:since:verifier:units",
             7);
-    String origin = config.map(ldap -> ldap.origin(roles)).orElse("");
-    Duration life = Duration.ofDays(config.map(LdapConfig::offlineDays).orElse(0));
     OfflineCache cache = new OfflineCache(file, origin, life, hash, clock, random);
     if (life.isZero()) {
       cache.delete();

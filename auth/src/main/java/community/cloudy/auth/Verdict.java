@@ -1,10 +1,11 @@
 package community.cloudy.auth;
 
+import community.cloudy.base.Message;
 import java.util.Optional;
 import java.util.Set;
 
 /** What the directory says of a login and a password. */
-sealed interface Verdict {
+public sealed interface Verdict {
   /**
    * They are right, and the person has a role.
    *
@@ -15,7 +16,8 @@ sealed interface Verdict {
    */
   record Accepted(Person person, Set<String> units, LdapEntry entry, boolean tenant)
       implements Verdict {
-    Accepted(Person person, Set<String> units) {
+    /** Makes one of an entry of which only the login is known. */
+    public Accepted(Person person, Set<String> units) {
       this(person, units, LdapEntry.named(person.login()), false);
     }
 
@@ -33,30 +35,25 @@ sealed interface Verdict {
    * @param missing whether the search found no entry
    */
   record Refused(String why, Optional<Refusal> refusal, boolean missing) implements Verdict {
-    Refused(String why, Optional<Refusal> refusal) {
+    /** Makes one for an entry that was found. */
+    public Refused(String why, Optional<Refusal> refusal) {
       this(why, refusal, false);
     }
 
-    Refused asMissing() {
-      return new Refused(why, refusal, true);
+    /** Makes one that the person can do nothing about. */
+    public Refused(String why) {
+      this(why, Optional.empty());
     }
 
-    Refused(String why) {
-      this(why, Optional.empty());
+    /** Returns the same for a search that found no entry. */
+    public Refused asMissing() {
+      return new Refused(why, refusal, true);
     }
   }
 
-  /**
-   * No server could be reached.
-   *
-   * @param why each server's reason
-   */
-  record Unreachable(Diagnosis why) implements Verdict {}
+  /** No server could be reached; {@code reason} has each server's. */
+  record Unreachable(Message reason, Message remedy) implements Verdict {}
 
-  /**
-   * A server answered, but could not judge: something is set up wrong.
-   *
-   * @param why what
-   */
-  record Unable(Diagnosis why) implements Verdict {}
+  /** A server answered, but could not judge: something is set up wrong. */
+  record Unable(Message reason, Message remedy) implements Verdict {}
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Random;
 
 /** Logins that somebody types who wants in by another way. */
-final class Hostile {
+public final class Hostile {
   private static final String PRINTABLE =
       "abxyz*()\\|&!=<>~:;,+\"#/%{}@ \u00e0\u00df\u0130\ud83d\ude00";
   private static final String ALPHABET =
@@ -14,7 +14,7 @@ final class Hostile {
   private Hostile() {}
 
   /** Returns what is known to have worked somewhere, and {@code random} strings of such parts. */
-  static List<String> logins(int random) {
+  public static List<String> logins(int random) {
     List<String> logins =
         new ArrayList<>(
             List.of(

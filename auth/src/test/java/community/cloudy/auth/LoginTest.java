@@ -10,7 +10,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class LoginTest {
   private static final Secret PASSWORD = Secret.of("planted-canary");
   private static final Person JOAN = new Person("joan", "Joan", Role.VIEWER, Person.Means.LDAP);
-  private static final Diagnosis DOWN =
-      new Diagnosis(Message.uncoded("it is down"), Message.uncoded("Wait."));
+  private static final Message DOWN = Message.uncoded("it is down");
+  private static final Message WAIT = Message.uncoded("Wait.");
   private static final Optional<InetAddress> FROM = Optional.of(InetAddress.getLoopbackAddress());
 
   @TempDir private Path folder;
@@ -39,24 +38,9 @@ final class LoginTest {
   void open() {
     locals = LocalUsers.open(folder.resolve("users"), hash, clock, random);
     audit = new AuditLog(folder.resolve("audit.log"), clock);
-    LdapConfig config =
-        new LdapConfig(
-            List.of(LdapUrl.parse("ldaps://ldap.example.org")),
-            "dc=x",
-            UserMatch.ByFilter.UID,
-            Optional.empty(),
-            new LdapConfig.Security(false, false, Optional.empty()),
-            Optional.empty(),
-            LdapConfig.Limits.DEFAULT,
-            7);
     OfflineCache offline =
         OfflineCache.open(
-            folder.resolve("offline"),
-            Optional.of(config),
-            new Roles(Map.of(Role.VIEWER, Set.of("*"))),
-            hash,
-            clock,
-            random);
+            folder.resolve("offline"), "dc=x", Duration.ofDays(7), hash, clock, random);
     login =
         new Login(
             new Throttle(clock),
@@ -136,9 +120,9 @@ final class LoginTest {
     verdict = new Verdict.Accepted(JOAN, Set.of());
     attempt("joan");
 
-    verdict = new Verdict.Unreachable(DOWN);
+    verdict = new Verdict.Unreachable(DOWN, WAIT);
     assertThat(accepted(attempt("joan")).means()).isEqualTo(Person.Means.LDAP_OFFLINE);
-    verdict = new Verdict.Unable(DOWN);
+    verdict = new Verdict.Unable(DOWN, WAIT);
     assertThat(attempt("joan"))
         .isEqualTo(
             new LoginResult.Unavailable(Message.uncoded("it is down"), Message.uncoded("Wait.")));
@@ -151,7 +135,7 @@ final class LoginTest {
     verdict = new Verdict.Refused("the directory refuses the password");
     attempt("joan");
 
-    verdict = new Verdict.Unreachable(DOWN);
+    verdict = new Verdict.Unreachable(DOWN, WAIT);
     assertThat(attempt("joan")).isInstanceOf(LoginResult.Unavailable.class);
   }
 
@@ -159,7 +143,7 @@ final class LoginTest {
   void answersTheUnknownAndTheWrongAlikeWhileOffline() {
     verdict = new Verdict.Accepted(JOAN, Set.of());
     attempt("joan");
-    verdict = new Verdict.Unreachable(DOWN);
+    verdict = new Verdict.Unreachable(DOWN, WAIT);
 
     assertThat(login.attempt("joan", Secret.of("wrong"), FROM))
         .isEqualTo(attempt("nobody"))
@@ -174,7 +158,7 @@ final class LoginTest {
     }
     assertThat(attempt("maria")).isEqualTo(new LoginResult.Throttled(Duration.ofSeconds(1)));
 
-    verdict = new Verdict.Unreachable(DOWN);
+    verdict = new Verdict.Unreachable(DOWN, WAIT);
     for (int i = 0; i < 5; i++) {
       assertThat(login.attempt("joan", Secret.of("guess" + i), FROM))
           .isInstanceOf(LoginResult.Unavailable.class);
@@ -218,7 +202,7 @@ final class LoginTest {
     for (int i = 0; i < 5; i++) {
       verdict = new Verdict.Refused("wrong");
       login.attempt("joan", Secret.of("guess" + i), FROM);
-      verdict = new Verdict.Unable(DOWN);
+      verdict = new Verdict.Unable(DOWN, WAIT);
       login.attempt("joan", Secret.of("guess" + i), FROM);
     }
     assertThat(attempt("joan")).isInstanceOf(LoginResult.Throttled.class);
@@ -238,7 +222,7 @@ final class LoginTest {
 
   @Test
   void doesNotCountWhatTheDirectoryCouldNotJudge() {
-    verdict = new Verdict.Unable(DOWN);
+    verdict = new Verdict.Unable(DOWN, WAIT);
     for (int i = 0; i < 30; i++) {
       assertThat(attempt("joan")).isInstanceOf(LoginResult.Unavailable.class);
     }

@@ -2,6 +2,10 @@ package community.cloudy.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import community.cloudy.auth.ldap.LdapConfig;
+import community.cloudy.auth.ldap.LdapUrl;
+import community.cloudy.auth.ldap.Roles;
+import community.cloudy.auth.ldap.UserMatch;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -41,7 +45,13 @@ final class OfflineCacheTest {
   }
 
   private OfflineCache open(Optional<LdapConfig> config, Roles roles) {
-    return OfflineCache.open(file(), config, roles, hash, clock, new SecureRandom());
+    return OfflineCache.open(
+        file(),
+        config.map(it -> it.origin(roles)).orElse(""),
+        Duration.ofDays(config.map(LdapConfig::offlineDays).orElse(0)),
+        hash,
+        clock,
+        new SecureRandom());
   }
 
   private OfflineCache open() {
@@ -221,8 +231,8 @@ final class OfflineCacheTest {
     OfflineCache cache =
         OfflineCache.open(
             file(),
-            Optional.of(config("dc=x", 7)),
-            ROLES,
+            "dc=x",
+            Duration.ofDays(7),
             new PasswordHash(salts, Duration.ofSeconds(60), 8),
             clock,
             new SecureRandom());

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,8 +50,7 @@ final class SignInTest {
   private void start() {
     AuditLog audit = new AuditLog(folder.resolve("audit.log"), clock);
     OfflineCache offline =
-        OfflineCache.open(
-            folder.resolve("offline"), Optional.empty(), new Roles(Map.of()), hash, clock, random);
+        OfflineCache.open(folder.resolve("offline"), "", Duration.ZERO, hash, clock, random);
     Login login = new Login(new Throttle(clock), users, Optional.empty(), offline, hash, audit);
     rules =
         new FactorRules(

@@ -40,6 +40,13 @@ final class TokensTest {
   }
 
   @Test
+  void aTokenLosesWhatItsOwnerLosesAndGainsNothing() {
+    assertThat(Role.ADMIN.ofTokenUnder(Role.VIEWER)).isEqualTo(Role.VIEWER);
+    assertThat(Role.VIEWER.ofTokenUnder(Role.ADMIN)).isEqualTo(Role.VIEWER);
+    assertThat(Role.VIEWER.ofTokenUnder(Role.TENANT)).isEqualTo(Role.GUEST);
+  }
+
+  @Test
   void grantsItsRoleAndNoMore() {
     Secret secret = create(open(), "backup", Role.VIEWER);
 

@@ -1,14 +1,14 @@
 package community.cloudy.agent.config;
 
 import community.cloudy.auth.AuthException;
-import community.cloudy.auth.LdapConfig;
-import community.cloudy.auth.LdapUrl;
 import community.cloudy.auth.LocalUsers;
 import community.cloudy.auth.Role;
-import community.cloudy.auth.Roles;
 import community.cloudy.auth.Secret;
 import community.cloudy.auth.Sessions;
-import community.cloudy.auth.UserMatch;
+import community.cloudy.auth.ldap.LdapConfig;
+import community.cloudy.auth.ldap.LdapUrl;
+import community.cloudy.auth.ldap.Roles;
+import community.cloudy.auth.ldap.UserMatch;
 import community.cloudy.settings.Section;
 import community.cloudy.settings.Values;
 import java.nio.file.Path;

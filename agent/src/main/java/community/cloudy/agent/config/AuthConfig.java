@@ -1,10 +1,10 @@
 package community.cloudy.agent.config;
 
-import community.cloudy.auth.LdapConfig;
-import community.cloudy.auth.Lockouts;
-import community.cloudy.auth.Roles;
 import community.cloudy.auth.Secret;
 import community.cloudy.auth.Sessions;
+import community.cloudy.auth.ldap.LdapConfig;
+import community.cloudy.auth.ldap.Lockouts;
+import community.cloudy.auth.ldap.Roles;
 import community.cloudy.base.Message;
 import java.nio.file.Path;
 import java.util.Optional;

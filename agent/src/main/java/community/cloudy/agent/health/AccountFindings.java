@@ -2,8 +2,8 @@ package community.cloudy.agent.health;
 
 import community.cloudy.agent.people.People;
 import community.cloudy.auth.Account;
-import community.cloudy.auth.Lockouts;
 import community.cloudy.auth.Throttle;
+import community.cloudy.auth.ldap.Lockouts;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.Subject.Kind;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package community.cloudy.agent.health;
 
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.config.ApiConfig;
-import community.cloudy.auth.Directory;
+import community.cloudy.auth.ldap.Directory;
 import community.cloudy.settings.CertificateFile;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package community.cloudy.agent.health;
 
-import community.cloudy.auth.Directory;
+import community.cloudy.auth.ldap.Directory;
 import community.cloudy.base.Message;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.ProbeResults;

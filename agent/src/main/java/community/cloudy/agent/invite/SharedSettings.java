@@ -1,7 +1,7 @@
 package community.cloudy.agent.invite;
 
-import community.cloudy.auth.LdapConfig;
-import community.cloudy.auth.UserMatch;
+import community.cloudy.auth.ldap.LdapConfig;
+import community.cloudy.auth.ldap.UserMatch;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

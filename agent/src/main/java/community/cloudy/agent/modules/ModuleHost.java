@@ -13,7 +13,7 @@ import community.cloudy.agent.people.People;
 import community.cloudy.agent.plugins.Plugins;
 import community.cloudy.agent.state.Inventory;
 import community.cloudy.agent.timing.Activity;
-import community.cloudy.auth.LdapConfig;
+import community.cloudy.auth.ldap.LdapConfig;
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
 import community.cloudy.base.TaskQueue;

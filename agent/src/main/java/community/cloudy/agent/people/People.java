@@ -6,7 +6,6 @@ import community.cloudy.auth.AccountService;
 import community.cloudy.auth.AuditLog;
 import community.cloudy.auth.AuthException;
 import community.cloudy.auth.Devices;
-import community.cloudy.auth.Directory;
 import community.cloudy.auth.FactorRules;
 import community.cloudy.auth.Factors;
 import community.cloudy.auth.Invites;
@@ -15,12 +14,14 @@ import community.cloudy.auth.Login;
 import community.cloudy.auth.LoginResult;
 import community.cloudy.auth.OfflineCache;
 import community.cloudy.auth.PasswordHash;
-import community.cloudy.auth.Roles;
 import community.cloudy.auth.Secret;
 import community.cloudy.auth.Sessions;
 import community.cloudy.auth.SignIn;
 import community.cloudy.auth.Throttle;
 import community.cloudy.auth.Tokens;
+import community.cloudy.auth.ldap.Directory;
+import community.cloudy.auth.ldap.LdapConfig;
+import community.cloudy.auth.ldap.Roles;
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
 import community.cloudy.base.state.ClosedFiles;
@@ -181,7 +182,12 @@ public record People(
     Tokens tokens = Tokens.open(folder.resolve("tokens"), clock, random);
     OfflineCache offline =
         OfflineCache.open(
-            folder.resolve("offline"), config.ldap(), config.roles(), hash, clock, random);
+            folder.resolve("offline"),
+            config.ldap().map(it -> it.origin(config.roles())).orElse(""),
+            Duration.ofDays(config.ldap().map(LdapConfig::offlineDays).orElse(0)),
+            hash,
+            clock,
+            random);
     Optional<Directory> directory =
         config
             .ldap()

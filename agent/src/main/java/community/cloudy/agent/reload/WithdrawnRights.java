@@ -1,8 +1,8 @@
 package community.cloudy.agent.reload;
 
 import community.cloudy.agent.config.AgentConfig;
-import community.cloudy.auth.LdapConfig;
 import community.cloudy.auth.Role;
+import community.cloudy.auth.ldap.LdapConfig;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -2,11 +2,11 @@ package community.cloudy.agent.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import community.cloudy.auth.LdapConfig;
-import community.cloudy.auth.LdapUrl;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
-import community.cloudy.auth.UserMatch;
+import community.cloudy.auth.ldap.LdapConfig;
+import community.cloudy.auth.ldap.LdapUrl;
+import community.cloudy.auth.ldap.UserMatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import community.cloudy.auth.Role;
-import community.cloudy.auth.Roles;
 import community.cloudy.auth.Secret;
 import community.cloudy.auth.Sessions;
+import community.cloudy.auth.ldap.Roles;
 import community.cloudy.containers.apps.Language;
 import community.cloudy.containers.backup.Form;
 import community.cloudy.containers.engine.Limits;

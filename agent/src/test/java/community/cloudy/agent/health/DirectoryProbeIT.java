@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import community.cloudy.agent.Slapd;
 import community.cloudy.agent.config.AuthConfig;
 import community.cloudy.agent.config.ConfigFiles;
-import community.cloudy.auth.Directory;
+import community.cloudy.auth.ldap.Directory;
 import community.cloudy.services.spi.BreaksSubject;
 import community.cloudy.services.spi.StopsProbe;
 import community.cloudy.services.spi.Subject.Kind;

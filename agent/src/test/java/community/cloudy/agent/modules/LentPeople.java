@@ -1,6 +1,6 @@
 package community.cloudy.agent.modules;
 
-import community.cloudy.auth.LdapConfig;
+import community.cloudy.auth.ldap.LdapConfig;
 import community.cloudy.services.spi.People;
 import java.util.Optional;
 

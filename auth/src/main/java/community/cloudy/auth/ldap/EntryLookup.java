@@ -1,0 +1,180 @@
+package community.cloudy.auth.ldap;
+
+import com.unboundid.ldap.sdk.DN;
+import com.unboundid.ldap.sdk.Filter;
+import com.unboundid.ldap.sdk.LDAPException;
+import com.unboundid.ldap.sdk.SearchResultEntry;
+import community.cloudy.auth.Account;
+import community.cloudy.auth.LdapEntry;
+import community.cloudy.auth.LoginName;
+import community.cloudy.auth.UserDirectory.Missing;
+import community.cloudy.auth.UserDirectory.Presence;
+import community.cloudy.auth.UserDirectory.Present;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds and identifies people's LDAP entries without their passwords. Thread-safe. */
+final class EntryLookup {
+  /** RFC 4530's attribute, then those of Active Directory and of 389 Directory Server. */
+  static final List<String> UUID_ATTRIBUTES = List.of("entryUUID", "objectGUID", "nsUniqueId");
+
+  private static final int MAX_UUID_BYTES = 64;
+  private static final int MAX_LOGINS = 16;
+
+  private final LdapConfig config;
+  private final EntryAuthenticator authenticator;
+
+  EntryLookup(LdapConfig config, EntryAuthenticator authenticator) {
+    this.config = config;
+    this.authenticator = authenticator;
+  }
+
+  boolean seesGroups() {
+    return config.account().isPresent();
+  }
+
+  boolean searchesAtLogin() {
+    return config.users() instanceof UserMatch.ByFilter;
+  }
+
+  /** Returns the one entry that {@code name} logs in to. */
+  Optional<Present> find(Lease lease, LoginName name) throws LDAPException {
+    List<SearchResultEntry> found = search(lease, name);
+    if (found.size() != 1) {
+      return Optional.empty();
+    }
+    return Optional.of(present(lease, found.get(0), name));
+  }
+
+  /** Looks for an account's entry, under a new name if it was renamed. */
+  Presence recheck(Lease lease, Account account) throws LDAPException {
+    Presence usual = recheck(lease, account, new LoginName(account.typed()));
+    if (usual != Missing.GONE) {
+      return usual;
+    } else if (!searchesAtLogin() && !account.visible()) {
+      // A server answers "no such entry" for what it hides, too.
+      return Missing.UNKNOWN;
+    }
+    for (SearchResultEntry entry :
+        lease.below(config.base(), identifying(account), 2, authenticator.attributes())) {
+      if (account.uuids().isEmpty()) {
+        return Missing.UNKNOWN;
+      }
+      for (LoginName name : logins(entry)) {
+        Presence renamed = recheck(lease, account, name);
+        if (renamed != Missing.GONE) {
+          return renamed;
+        }
+      }
+    }
+    return Missing.GONE;
+  }
+
+  private Presence recheck(Lease lease, Account account, LoginName name) throws LDAPException {
+    List<SearchResultEntry> found = search(lease, name);
+    if (found.size() != 1) {
+      return found.isEmpty() ? Missing.GONE : Missing.UNKNOWN;
+    }
+    Present present = present(lease, found.get(0), name);
+    return present.entry().belongsTo(account) && !authenticator.isDisabled(found.get(0))
+        ? present
+        : Missing.GONE;
+  }
+
+  private Filter identifying(Account account) throws LDAPException {
+    return account.uuids().isEmpty()
+        ? Filter.createEqualityFilter(config.users().attribute(), account.typed())
+        : Filter.create("(|" + String.join("", account.uuids()) + ")");
+  }
+
+  private Present present(Lease lease, SearchResultEntry entry, LoginName name)
+      throws LDAPException {
+    EntryAuthenticator.Found person = authenticator.found(entry.getParsedDN(), entry, name);
+    LdapEntry identified = identify(lease, entry, person.login(), name, true);
+    return seesGroups()
+        ? authenticator.withRights(lease, person, identified)
+        : new Present(identified, Optional.empty(), false);
+  }
+
+  /**
+   * Identifies an entry. Its other logins count only if they find it alone, because people can
+   * often edit their own entry and could add somebody else's name.
+   */
+  LdapEntry identify(
+      Lease lease, SearchResultEntry entry, String login, LoginName typed, boolean visible)
+      throws LDAPException {
+    Set<String> logins = new HashSet<>(Set.of(login));
+    for (LoginName other : logins(entry)) {
+      if (!other.text().equals(login)) {
+        List<SearchResultEntry> found = search(lease, other);
+        if (found.size() == 1 && found.get(0).getParsedDN().equals(entry.getParsedDN())) {
+          logins.add(other.text());
+        }
+      }
+    }
+    return new LdapEntry(
+        login,
+        typed.text(),
+        logins,
+        uuidsOf(entry),
+        visible,
+        EntryAuthenticator.values(entry, "mail").findFirst().orElse(""));
+  }
+
+  /** Tells whether an entry that its owner has just read can be read without their password. */
+  boolean isVisible(Lease lease, DN dn) throws LDAPException {
+    try {
+      lease.revert();
+      return config.account().isPresent() || lease.entry(dn, "1.1").isPresent();
+    } catch (LDAPException e) {
+      if (Diagnosis.isUnreachable(e)) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  /** Returns the id of the entry at {@code base}, which tells one directory from another. */
+  Optional<String> directoryId(Lease lease) throws LDAPException {
+    return lease
+        .entry(new DN(config.base()), authenticator.attributes())
+        .flatMap(base -> uuidsOf(base).stream().sorted().findFirst())
+        .map(Account::idOf);
+  }
+
+  private static Set<String> uuidsOf(SearchResultEntry entry) {
+    Set<String> uuids = new HashSet<>();
+    for (String attribute : UUID_ATTRIBUTES) {
+      byte[] value = entry.getAttributeValueBytes(attribute);
+      if (value != null && value.length > 0 && value.length <= MAX_UUID_BYTES) {
+        String text =
+            attribute.equals("objectGUID")
+                ? HexFormat.of().withPrefix("\\").formatHex(value)
+                : Filter.encodeValue(value).toLowerCase(Locale.ROOT);
+        uuids.add("(" + attribute + "=" + text + ")");
+      }
+    }
+    return Set.copyOf(uuids);
+  }
+
+  private List<LoginName> logins(SearchResultEntry entry) {
+    return EntryAuthenticator.values(entry, config.users().attribute())
+        .flatMap(value -> LoginName.parse(value).stream())
+        .limit(MAX_LOGINS)
+        .toList();
+  }
+
+  private List<SearchResultEntry> search(Lease lease, LoginName name) throws LDAPException {
+    return config.users() instanceof UserMatch.ByDn direct
+        ? lease.entry(direct.dn(name), authenticator.attributes()).stream().toList()
+        : lease.below(
+            config.base(),
+            ((UserMatch.ByFilter) config.users()).filter(name),
+            2,
+            authenticator.attributes());
+  }
+}
