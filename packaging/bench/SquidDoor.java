@@ -18,10 +18,13 @@ final class SquidDoor {
     AgentConfig config = new ConfigFiles(Optional.of(file), List.of()).load();
     var people =
         community.cloudy.agent.people.People.open(
-            config.auth(), file.resolveSibling("people"), InstantSource.system(), new SecureRandom());
+            config.auth(),
+            file.resolveSibling("people"),
+            InstantSource.system(),
+            new SecureRandom());
     People known =
         (name, password, from) -> {
-          LoginResult result = people.login().attempt(name, Secret.of(password), Optional.empty());
+          LoginResult result = people.login().identify(name, Secret.of(password), Optional.empty());
           if (result instanceof LoginResult.Accepted accepted) {
             return new People.Known(accepted.person().login(), Set.of(), false);
           }

@@ -7,6 +7,8 @@ export interface AccessList {
   total: number;
   /** The public ones, and those that any of these people may open. */
   sites: ListedSite[];
+  /** Whether the node has an LDAP directory, whose members can be given a role. */
+  ldap: boolean;
 }
 
 export interface Account {
@@ -22,7 +24,7 @@ export interface Account {
   role: 'guest' | 'tenant' | 'viewer' | 'operator' | 'admin';
   locked: boolean;
   removed: boolean;
-  /** Whether changed LDAP settings do not admit it. */
+  /** Whether changed LDAP settings do not admit it, or the directory does not confirm it. */
   excluded: boolean;
   /** Whether it has the right to be hosted. */
   tenant: boolean;
@@ -34,6 +36,12 @@ export interface Account {
   family: boolean;
   /** Whether it is a guest of an earlier release, who counts as family until setFriend. */
   unconfirmed: boolean;
+  /** Whether it is only in the directory: it opens the apps whose rules name it, as a guest. */
+  no_role: boolean;
+  /** The role that an admin gave an LDAP account, whatever its groups are. */
+  granted?: 'guest' | 'tenant' | 'viewer' | 'operator' | 'admin';
+  /** Whether it is refused until it is relinked to an earlier account, or unlocked. */
+  waiting: boolean;
 }
 
 export interface AccountList {
@@ -699,7 +707,7 @@ export interface DeviceLogin {
   created: string;
   /** When it was last used, to the hour; absent if never. For a browser, when it signed in. */
   used?: string;
-  /** When it expires unless its owner logs in first; absent for a local user's password. */
+  /** When it expires unless the directory confirms its owner first; absent for a local user's password. */
   expires?: string;
   /** Whether it is a browser that stays signed in to apps, and not a password. */
   remembered: boolean;
@@ -1169,7 +1177,7 @@ export interface PersonAccess {
   display: string;
   /** The ids of the private sites that the account may open. */
   sites: string[];
-  /** Whether LDAP groups, which the node learns at a login, may open further sites. */
+  /** Whether LDAP groups that the node has not seen yet may open further sites. */
   groups_unknown: boolean;
 }
 

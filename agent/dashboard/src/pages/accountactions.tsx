@@ -22,7 +22,7 @@ interface Props {
 export function FamilyChoice({ user, reload }: Props) {
   const t = people();
   const choice = (friend: boolean, word: string) => {
-    const chosen = !user.unconfirmed && user.friend === friend;
+    const chosen = !user.unconfirmed && !user.no_role && user.friend === friend;
     return (
       <Button
         aria-pressed={chosen}
@@ -42,13 +42,29 @@ export function FamilyChoice({ user, reload }: Props) {
   );
 }
 
+/** For an LDAP entry that has the login of an earlier account. */
+export function NamesakeChoice({ user, reload }: Props) {
+  const t = people();
+  const at = path`/v1/users/${user.name}`;
+  return (
+    <div class="row" role="group" aria-label={t.sameOrOther(plain(user.logs_in_as))}>
+      <span class="dim">{t.sameOrOther(plain(user.logs_in_as))}</span>
+      <Button onClick={() => call('POST', `${at}/relink`, {}).then(reload)}>{t.samePerson}</Button>
+      <Button onClick={() => call('PUT', `${at}/locked`, { locked: false }).then(reload)}>
+        {t.otherPerson}
+      </Button>
+    </div>
+  );
+}
+
 function RoleForm({ user, close }: { user: Account; close: () => Promise<void> }) {
   const t = people();
-  const [role, setRole] = useState<string>(user.role);
+  const [role, setRole] = useState<string>(user.ldap ? (user.granted ?? '') : user.role);
   const [tenant, setTenant] = useState(user.tenant);
   const save = async () => {
-    await call('PUT', path`/v1/users/${user.name}/role`, { role });
-    if (role !== 'tenant' && tenant !== user.tenant)
+    const at = path`/v1/users/${user.name}/role`;
+    await (role ? call('PUT', at, { role }) : call('DELETE', at));
+    if (!user.ldap && role !== 'tenant' && tenant !== user.tenant)
       await call('PUT', path`/v1/users/${user.name}/tenant`, { tenant });
     await close();
   };
@@ -59,19 +75,22 @@ function RoleForm({ user, close }: { user: Account; close: () => Promise<void> }
         value={role}
         onChange={(event) => setRole(event.currentTarget.value)}
       >
+        {user.ldap && <option value="">{t.byGroups}</option>}
         {ROLES.map((one) => (
           <option value={one}>{t.roles[one]}</option>
         ))}
       </select>
-      <label class="tick">
-        <input
-          type="checkbox"
-          checked={tenant || role === 'tenant'}
-          disabled={role === 'tenant'}
-          onChange={(event) => setTenant(event.currentTarget.checked)}
-        />
-        {t.tenant}
-      </label>
+      {!user.ldap && (
+        <label class="tick">
+          <input
+            type="checkbox"
+            checked={tenant || role === 'tenant'}
+            disabled={role === 'tenant'}
+            onChange={(event) => setTenant(event.currentTarget.checked)}
+          />
+          {t.tenant}
+        </label>
+      )}
       <Button kind="primary" onClick={save}>
         {common().save}
       </Button>
@@ -105,6 +124,7 @@ export function AccountActions({ user, reload }: Props) {
     }
   };
   const lockButton = <Button onClick={lock}>{user.locked ? t.unlock : t.lock}</Button>;
+  const roleButton = <Button onClick={() => setChoosing(true)}>{t.changeRole}</Button>;
   const profileButton = <Button onClick={() => setNaming(true)}>{profile().title}</Button>;
   if (naming)
     return (
@@ -114,16 +134,17 @@ export function AccountActions({ user, reload }: Props) {
         close={() => setNaming(false)}
       />
     );
+  if (choosing)
+    return <RoleForm user={user} close={() => reload().then(() => setChoosing(false))} />;
   // The directory decides everything else about its people.
   if (user.ldap)
     return (
       <div class="row">
+        {roleButton}
         {profileButton}
         {lockButton}
       </div>
     );
-  if (choosing)
-    return <RoleForm user={user} close={() => reload().then(() => setChoosing(false))} />;
   return (
     <div class="row">
       {open ? (
@@ -140,7 +161,7 @@ export function AccountActions({ user, reload }: Props) {
           <Button onClick={async () => setInvited(await invite({ login: user.name }))}>
             {t.forgotten}
           </Button>
-          <Button onClick={() => setChoosing(true)}>{t.changeRole}</Button>
+          {roleButton}
           {profileButton}
           {lockButton}
           <Button kind="danger" onClick={remove}>

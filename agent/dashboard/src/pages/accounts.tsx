@@ -9,7 +9,7 @@ import type { AccessList, Account, ListedSite, PersonAccess } from '../types';
 import { Await, Button, Card, Field, Search, State } from '../ui';
 import { PasswordField } from '../ui/password';
 import { Picture } from '../ui/tile';
-import { AccountActions, FamilyChoice } from './accountactions';
+import { AccountActions, FamilyChoice, NamesakeChoice } from './accountactions';
 import { FactorRules } from './factors';
 import { InviteUser } from './inviteuser';
 import { people } from './people.lang';
@@ -40,6 +40,7 @@ export function Users() {
         )}
         <Await live={live}>{(list) => <Rows list={list} reload={live.reload} />}</Await>
       </Card>
+      {live.value?.ldap && <AdmitMember reload={live.reload} />}
       <InviteUser roles={ROLES} />
       <AddUser reload={live.reload} />
       <FactorRules />
@@ -89,6 +90,7 @@ function Row({
   const [open, setOpen] = useState(false);
   const login = account.logs_in_as;
   const name = display || account.name;
+  const shutOut = (['locked', 'waiting', 'excluded'] as const).find((state) => account[state]);
   const about = [
     kindOf(account),
     account.tenant && account.role !== 'tenant' && t.tenant,
@@ -106,8 +108,8 @@ function Row({
             <small>{about.filter(Boolean).join(' · ')}</small>
           </span>
           <span class="sites">
-            {account.locked || account.excluded ? (
-              <State state="failed" word={account.locked ? t.locked : t.excluded} />
+            {shutOut ? (
+              <State state="failed" word={t[shutOut]} />
             ) : sites.length > 0 ? (
               <Sites sites={sites} />
             ) : (
@@ -126,12 +128,14 @@ function Row({
         )}
       </details>
       {account.unconfirmed && <FamilyChoice user={account} reload={reload} />}
+      {account.waiting && <NamesakeChoice user={account} reload={reload} />}
     </li>
   );
 }
 
-function kindOf({ role, friend, unconfirmed }: Account): string {
+function kindOf({ role, friend, unconfirmed, no_role }: Account): string {
   const t = people();
+  if (no_role) return t.noRole;
   if (role !== 'guest') return t.roles[role];
   return unconfirmed ? t.unconfirmed : friend ? t.friend : t.family;
 }
@@ -146,6 +150,31 @@ function Sites({ sites }: { sites: ListedSite[] }) {
         </span>
       ))}
     </>
+  );
+}
+
+function AdmitMember({ reload }: { reload: Reload }) {
+  const t = people();
+  const name = useRef<HTMLInputElement>(null);
+  const admit = (friend: boolean) => async () => {
+    if (!name.current!.reportValidity()) return;
+    await call('PUT', path`/v1/users/${name.current!.value.trim()}/friend`, { friend });
+    name.current!.value = '';
+    await reload();
+  };
+  return (
+    <Card title={t.admit}>
+      <p class="dim">{t.admitLead}</p>
+      <Field label={t.login}>
+        <input ref={name} required autocomplete="off" autocapitalize="none" />
+      </Field>
+      <div class="row">
+        <Button kind="primary" onClick={admit(false)}>
+          {t.family}
+        </Button>
+        <Button onClick={admit(true)}>{t.friend}</Button>
+      </div>
+    </Card>
   );
 }
 

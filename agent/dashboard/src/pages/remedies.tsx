@@ -72,6 +72,9 @@ export function pressFor(check: Check, again: () => Promise<void>): ComponentChi
       ) : undefined;
     case 'family-unconfirmed':
       return <Way to={['people', 'users']} word={t.confirmGuests} />;
+    case 'namesakes-waiting':
+    case 'accounts-excluded':
+      return <Way to={['people', 'users']} word={details} />;
     case 'password-repeated':
       return <Way to={['people', 'sessions']} word={details} />;
     case 'config-first-password':

@@ -157,7 +157,7 @@ final class ReloadIT {
           "dn: cn=board,dc=x", "objectClass: groupOfNames", "cn: board", "member: uid=pau,dc=x");
       ldap.startListening();
       String viewers =
-          "auth: {ldap: {servers: 'ldap://127.0.0.1:%d', allow_plain: true, base: dc=x, group_base: dc=x}}\n"
+          "auth: {ldap: {servers: 'ldap://127.0.0.1:%d', allow_plain: true, base: dc=x, group_base: dc=x}, roles: {viewer: ['*']}}\n"
               .formatted(ldap.getListenPort());
       write("auth: {roles: {admin: ['cn=board,dc=x']}}");
       try (RunningAgent agent = RunningAgent.start(folder, "", viewers)) {

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,13 +17,16 @@ import java.util.stream.Stream;
  * @param login the key of its credentials, and the name that apps are told; a later namesake of
  *     {@code maria} gets {@code maria-2}
  * @param id 24 random hexadecimal digits
- * @param role for an LDAP account, the one that the directory gave it last
+ * @param role for an LDAP account, the one that its groups or its grant gave it last
  * @param created when this node first knew of it
  * @param typed what its owner types to log in
  * @param aliases other logins of its LDAP entry, past and present
  * @param uuids of its LDAP entry, as search filters, the current first; empty until the directory
  *     shows one
  * @param visible whether the node can see its LDAP entry without the owner's password
+ * @param directory what its LDAP entry said last
+ * @param confirmed when all of that was last seen, to the day at least
+ * @param granted the role that an admin has given this LDAP account, whatever its groups are
  */
 public record Account(
     String login,
@@ -34,7 +38,10 @@ public record Account(
     String typed,
     Set<String> aliases,
     Set<String> uuids,
-    boolean visible) {
+    boolean visible,
+    DirectoryState directory,
+    Instant confirmed,
+    Optional<Role> granted) {
   /** Who checks the password. */
   public enum Origin {
     /** This node. */
@@ -51,8 +58,13 @@ public record Account(
     LOCKED,
     /** The local user was removed, or the directory no longer has the entry or a role for it. */
     REMOVED,
-    /** Changed LDAP settings do not admit it. Its credentials are kept, and refused. */
-    EXCLUDED
+    /**
+     * Changed LDAP settings do not admit it, or the directory does not confirm it. Its credentials
+     * are kept, and refused.
+     */
+    EXCLUDED,
+    /** It has the login of an account with restrictions, and an admin has yet to decide. */
+    WAITING
   }
 
   /** Copies the sets. */
@@ -83,18 +95,32 @@ public record Account(
     return state != State.REMOVED;
   }
 
-  /** Returns it as its line has it: an exclusion is a mark, so that it outlasts a lock. */
+  /** Returns it as its line has it: the other states are marks, so that they outlast a lock. */
   Account stored() {
-    return state == State.EXCLUDED ? with(State.ACTIVE, role) : this;
+    return state == State.EXCLUDED || state == State.WAITING ? with(State.ACTIVE, role) : this;
   }
 
   Account with(State newState, Role newRole) {
     return new Account(
-        login, id, origin, newState, newRole, created, typed, aliases, uuids, visible);
+        login, id, origin, newState, newRole, created, typed, aliases, uuids, visible, directory,
+        confirmed, granted);
+  }
+
+  Account with(DirectoryState said, Instant when) {
+    return new Account(
+        login, id, origin, state, role, created, typed, aliases, uuids, visible, said, when,
+        granted);
+  }
+
+  Account withGranted(Optional<Role> grant) {
+    return new Account(
+        login, id, origin, state, role, created, typed, aliases, uuids, visible, directory,
+        confirmed, grant);
   }
 
   /** Returns it with more names and UUIDs, as its entry was just found. */
-  Account linked(LdapEntry entry, Stream<String> moreNames) {
+  Account linked(
+      String foundBy, Set<String> moreUuids, boolean isVisible, Stream<String> moreNames) {
     return new Account(
         login,
         id,
@@ -102,12 +128,14 @@ public record Account(
         state,
         role,
         created,
-        entry.typed(),
+        foundBy,
         Stream.concat(aliases.stream(), moreNames)
             .filter(name -> !name.equals(login))
             .collect(Collectors.toSet()),
-        new LinkedHashSet<>(
-            Stream.concat(entry.uuids().stream().sorted(), uuids.stream()).toList()),
-        entry.visible());
+        new LinkedHashSet<>(Stream.concat(moreUuids.stream().sorted(), uuids.stream()).toList()),
+        isVisible,
+        directory,
+        confirmed,
+        granted);
   }
 }

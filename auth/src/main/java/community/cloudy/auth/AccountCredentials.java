@@ -1,7 +1,6 @@
 package community.cloudy.auth;
 
 import community.cloudy.auth.AccountMarks.Mark;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,15 +28,16 @@ record AccountCredentials(
     return logins;
   }
 
-  /** A device may be remembered for months, so later logins replace what it knows. */
-  Map<String, Set<String>> lastGroups() {
-    Map<String, Set<String>> groups = new HashMap<>();
-    sessions
-        .remembered()
-        .forEach(it -> groups.put(it.session().person().login(), it.session().units()));
-    groups.putAll(signIn.login().offline().units());
-    sessions.list().forEach(it -> groups.put(it.person().login(), it.units()));
-    return groups;
+  boolean hasSecondFactor(String login) {
+    return !signIn.rules().factors().of(login).isEmpty();
+  }
+
+  /** Records what the directory has done to an account. */
+  void audit(String action, String login, String why) {
+    signIn
+        .login()
+        .audit()
+        .recordUnknown("LDAP", "ldap", action, login, AuditEntry.Outcome.DONE, why);
   }
 
   void noteIssued(String login, Runnable withdraw) {
@@ -57,6 +57,12 @@ record AccountCredentials(
   void logOut(String login) {
     endSessions(login);
     tokens.revokeLogins(token -> token.owner().equals(login));
+  }
+
+  /** Ends what an LDAP account's former password has opened, or would open offline. */
+  void endLogins(Account account) {
+    logOut(account.login());
+    account.names().forEach(signIn.login().offline()::forgetAccount);
   }
 
   /** Ends what a locked account must not get back; its tokens and devices are only refused. */
@@ -82,17 +88,13 @@ record AccountCredentials(
     }
   }
 
-  /** Shuts out an account that changed settings do not admit. */
+  /** See {@link Account.State#EXCLUDED}. */
   void exclude(Account account, AccountMarks marks, String why) {
     if (!marks.has(account.login(), Mark.EXCLUDED)) {
       marks.set(account.login(), Mark.EXCLUDED, true);
-      signIn
-          .login()
-          .audit()
-          .recordUnknown(
-              "LDAP", "ldap", "user.exclude", account.login(), AuditEntry.Outcome.DONE, why);
+      audit("user.exclude", account.login(), why);
+      endShortLived(account);
     }
-    endShortLived(account);
   }
 
   /** Ends sessions, the remembered offline login and unused invitations. */

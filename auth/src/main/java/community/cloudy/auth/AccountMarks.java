@@ -7,9 +7,8 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What is noted about accounts beside their own lines, whose form is fixed because standby nodes of
- * earlier releases read them. It is stored in the first line of {@link AccountRegistry}'s file.
- * Thread-safe.
+ * What is noted about accounts beside their own lines. It is stored in the first line of {@link
+ * AccountRegistry}'s file. Thread-safe.
  */
 final class AccountMarks {
   enum Mark {
@@ -23,8 +22,14 @@ final class AccountMarks {
     EXCLUDED,
     /** A setting has lowered its role, so what it holds is limited at each use and not for good. */
     LOWERED,
-    /** The settings have changed, and only a login can show its new role. */
-    ROLE_UNCHECKED
+    /** The settings have changed, and the directory has yet to show its new role. */
+    ROLE_UNCHECKED,
+    /** Is in the directory, and has never been given a role. Its line says guest. */
+    NO_ROLE,
+    /** Has the login of an earlier account, and no admin has said whether it is the same person. */
+    NAMESAKE,
+    /** See {@link Account.State#WAITING}. */
+    WAITING
   }
 
   private final Set<String> marks = ConcurrentHashMap.newKeySet();

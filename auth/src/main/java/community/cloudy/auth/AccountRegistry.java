@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,7 +34,9 @@ import org.slf4j.LoggerFactory;
 final class AccountRegistry {
   private static final Logger log = LoggerFactory.getLogger(AccountRegistry.class);
   private static final String HEADER =
-      "Cloudy: login:id:origin:state:role:created:typed:aliases:uuids:visible";
+      "Cloudy: login:id:origin:state:role:created:typed:aliases:uuids:visible"
+          + ", and for LDAP :parent:groups:hidden:password-stamp:expires:confirmed:granted";
+  private static final int FIELDS = 10;
   private static final int MAX_STEM = 27;
   private static final int MAX_BYTES = 32 << 20;
 
@@ -41,6 +44,10 @@ final class AccountRegistry {
   private final LocalUsers users;
   private final SecureRandom random = new SecureRandom();
   private final Map<String, Account> byName = new ConcurrentHashMap<>();
+
+  /** The logins that have or had each UUID and each typed name. */
+  private final Map<String, Set<String>> ldapIndex = new ConcurrentHashMap<>();
+
   private final AccountMarks marks = new AccountMarks();
   private List<String> savedMarks;
   private volatile String salt = newId();
@@ -58,7 +65,7 @@ final class AccountRegistry {
   }
 
   private static LineFile fileAt(Path path) {
-    return new LineFile(path, Message.of("part-accounts"), HEADER, 10, 0, MAX_BYTES);
+    return new LineFile(path, Message.of("part-accounts"), HEADER, FIELDS, 7, MAX_BYTES);
   }
 
   static List<Account> affectedBy(String settings, Path path) {
@@ -76,7 +83,8 @@ final class AccountRegistry {
             it ->
                 !it.isLocal()
                     && it.state() == Account.State.ACTIVE
-                    && !marks.has(it.login(), Mark.EXCLUDED))
+                    && !marks.has(it.login(), Mark.EXCLUDED)
+                    && !marks.has(it.login(), Mark.NO_ROLE))
         .toList();
   }
 
@@ -100,6 +108,8 @@ final class AccountRegistry {
   }
 
   private static Account parse(LineFile file, List<String> fields) {
+    // Local accounts have no more, because standby nodes of the last release read them.
+    boolean isLong = fields.size() > FIELDS;
     try {
       return new Account(
           fields.get(0),
@@ -111,24 +121,46 @@ final class AccountRegistry {
           fields.get(6),
           fields.get(7).lines().collect(Collectors.toSet()),
           new LinkedHashSet<>(fields.get(8).lines().toList()),
-          Boolean.parseBoolean(fields.get(9)));
-    } catch (IllegalArgumentException e) {
+          Boolean.parseBoolean(fields.get(9)),
+          isLong
+              ? new DirectoryState(
+                  fields.get(10),
+                  fields.get(11).lines().collect(Collectors.toSet()),
+                  fields.get(12).lines().collect(Collectors.toSet()),
+                  fields.get(13),
+                  file.timeIfAny(fields.get(14)))
+              : DirectoryState.NONE,
+          isLong ? file.time(fields.get(15)) : Instant.EPOCH,
+          isLong && !fields.get(16).isEmpty()
+              ? Optional.of(file.role(fields.get(16)))
+              : Optional.empty());
+    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
       throw file.damaged(Message.of("account-line-incomplete", fields.get(0)));
     }
   }
 
   private static List<String> fields(Account account) {
-    return List.of(
-        account.login(),
-        account.id(),
-        account.origin().name(),
-        account.stored().state().name(),
-        account.role().word(),
-        LineFile.text(account.created()),
-        account.typed(),
-        String.join("\n", new TreeSet<>(account.aliases())),
-        String.join("\n", account.uuids()),
-        Boolean.toString(account.visible()));
+    DirectoryState said = account.directory();
+    List<String> all =
+        List.of(
+            account.login(),
+            account.id(),
+            account.origin().name(),
+            account.stored().state().name(),
+            account.role().word(),
+            LineFile.text(account.created()),
+            account.typed(),
+            String.join("\n", new TreeSet<>(account.aliases())),
+            String.join("\n", account.uuids()),
+            Boolean.toString(account.visible()),
+            said.parent(),
+            String.join("\n", new TreeSet<>(said.groups())),
+            String.join("\n", new TreeSet<>(said.hiddenGroups())),
+            said.passwordStamp(),
+            said.expires().map(LineFile::text).orElse(""),
+            LineFile.text(account.confirmed()),
+            account.granted().map(Role::word).orElse(""));
+    return account.isLocal() ? all.subList(0, FIELDS) : all;
   }
 
   /** Registers users who were made elsewhere: by an earlier release, or as the first admin. */
@@ -156,8 +188,29 @@ final class AccountRegistry {
         .map(entry -> current(entry.getValue()));
   }
 
+  /** Returns the accounts of an entry; only earlier releases made more than one. */
+  List<Account> accountsOf(LdapEntry entry) {
+    return indexed(Stream.concat(entry.uuids().stream(), entry.names().stream()))
+        .filter(entry::belongsTo)
+        .toList();
+  }
+
+  /** Returns the LDAP accounts, removed ones too, whose owners type one of these names. */
+  List<Account> loggingInAs(Set<String> names) {
+    return indexed(names.stream()).filter(it -> names.contains(it.typed())).toList();
+  }
+
+  private Stream<Account> indexed(Stream<String> keys) {
+    return keys.flatMap(it -> ldapIndex.getOrDefault(it, Set.of()).stream())
+        .flatMap(it -> owner(it).stream())
+        .distinct();
+  }
+
   private Account current(Account account) {
     if (!account.isLocal()) {
+      if (account.state() == Account.State.ACTIVE && marks.has(account.login(), Mark.WAITING)) {
+        return account.with(Account.State.WAITING, account.role());
+      }
       return account.state() == Account.State.ACTIVE && marks.has(account.login(), Mark.EXCLUDED)
           ? account.with(Account.State.EXCLUDED, account.role())
           : account;
@@ -208,7 +261,10 @@ final class AccountRegistry {
         typed,
         Set.of(),
         Set.of(),
-        false);
+        false,
+        DirectoryState.NONE,
+        Instant.EPOCH,
+        Optional.empty());
   }
 
   Instant now() {
@@ -229,6 +285,14 @@ final class AccountRegistry {
     Account account = changed.stored();
     unsaved |= !account.equals(byName.get(account.login()));
     account.names().forEach(name -> byName.put(name, account));
+    if (!account.isLocal()) {
+      Stream.concat(account.uuids().stream(), Stream.of(account.typed()))
+          .forEach(
+              key ->
+                  ldapIndex
+                      .computeIfAbsent(key, any -> new CopyOnWriteArraySet<>())
+                      .add(account.login()));
+    }
   }
 
   synchronized Optional<String> directoryId(String address) {

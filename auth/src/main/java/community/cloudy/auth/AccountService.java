@@ -6,15 +6,14 @@ import community.cloudy.base.RefusedException.Code;
 import community.cloudy.base.TaskQueue;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +27,9 @@ public final class AccountService implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(AccountService.class);
   private static final Duration RECHECK_EVERY = Duration.ofSeconds(30);
 
+  /** For how long device passwords outlast an outage of the directory. */
+  private static final Duration DEVICES_OFFLINE = Duration.ofDays(90);
+
   private final LocalUsers users;
   private final AccountRegistry registry;
   private final AccountCredentials credentials;
@@ -37,16 +39,16 @@ public final class AccountService implements AutoCloseable {
   private final AppVisitors visitors;
   private final PasswordRecovery recovery;
   private final ScheduledExecutorService timer = TaskQueue.serial("ldap-recheck");
-  private volatile Predicate<String> reserved = login -> false;
+  private final AccessRules rules = new AccessRules();
 
   private AccountService(
       Path path, Optional<? extends UserDirectory> directory, AccountCredentials credentials) {
     this.credentials = credentials;
     users = credentials.signIn().login().locals();
     registry = new AccountRegistry(path, users);
-    ldap = directory.map(found -> new LdapAccounts(found, registry, credentials));
-    names = new AccountNames(registry, ldap);
     profiles = new Profiles(path.resolveSibling("profiles"));
+    ldap = directory.map(found -> new LdapAccounts(found, registry, credentials, profiles, rules));
+    names = new AccountNames(registry, ldap);
     visitors = new AppVisitors(path.resolveSibling("visitors"));
     recovery = new PasswordRecovery(this, credentials.invites(), credentials.signIn());
   }
@@ -65,9 +67,12 @@ public final class AccountService implements AutoCloseable {
     AccountCredentials credentials =
         new AccountCredentials(sessions, tokens, invites, signIn, new ConcurrentHashMap<>());
     AccountService service = new AccountService(path, directory, credentials);
+    AccountMigration migration =
+        new AccountMigration(path.getParent(), service.registry, credentials);
     if (!service.registry.isStored()) {
-      new AccountMigration(service.registry, credentials).run(directory.isPresent());
+      migration.register(directory.isPresent());
     }
+    migration.moveGroups(service.profiles);
     service.applySettings(directory);
     service.registry.saveIfPossible();
     signIn.login().use(service);
@@ -110,10 +115,11 @@ public final class AccountService implements AutoCloseable {
   }
 
   /**
-   * Logs out an LDAP account, and makes it at most a guest until the directory confirms its role.
+   * Logs out an LDAP account, and makes it at most a friend until the directory confirms its role.
    * That may be down, or show groups only at a login.
    */
   private void distrustRole(Account account) {
+    registry.marks().set(account.login(), Mark.ROLE_UNCHECKED, true);
     if (account.role().includes(Role.VIEWER)) {
       registry.marks().set(account.login(), Mark.LOWERED, true);
       registry.put(account.with(account.stored().state(), Role.GUEST));
@@ -136,12 +142,14 @@ public final class AccountService implements AutoCloseable {
         .toList();
   }
 
-  /**
-   * Returns people's LDAP groups as of their last login, by login, without asking the directory. It
-   * lacks whoever has neither a session nor an offline login.
-   */
-  public Map<String, Set<String>> lastGroups() {
-    return credentials.lastGroups();
+  /** Returns the new LDAP entries that have an earlier account's login. */
+  public Namesakes namesakes() {
+    return new Namesakes(registry, ldap);
+  }
+
+  /** Returns where the node says what its access rules name. */
+  public AccessRules rules() {
+    return rules;
   }
 
   /** Returns people's display names and mail addresses. */
@@ -188,7 +196,7 @@ public final class AccountService implements AutoCloseable {
 
   /**
    * Returns who showed a credential, with no higher role than their account has now; empty if it is
-   * locked or removed. Never blocks.
+   * locked, removed or has expired. Never blocks.
    */
   public Optional<Person> current(Person person) {
     Optional<Account> found = registry.owner(person.login());
@@ -203,28 +211,68 @@ public final class AccountService implements AutoCloseable {
               ? person.role().ofTokenUnder(account.role())
               : person.role();
       return Optional.of(new Person(person.login(), person.display(), limited, person.means()))
-          .filter(
-              any ->
-                  account.exists()
-                      ? account.state() == Account.State.ACTIVE
-                      : UnixUsers.exists(person.login()));
+          .filter(any -> account.exists() ? isUsable(account) : UnixUsers.exists(person.login()));
     }
     Role role = account.role().includes(person.role()) ? person.role() : account.role();
     return Optional.of(new Person(account.login(), profiles.display(person), role, person.means()))
         .filter(
             any ->
-                account.state() == Account.State.ACTIVE
-                    && account.isLocal() == (person.means() == Person.Means.LOCAL));
+                isUsable(account) && account.isLocal() == (person.means() == Person.Means.LOCAL));
   }
 
-  /** Returns who the directory has just accepted, under their account's login; empty if locked. */
-  Optional<Person> admit(Verdict.Accepted accepted) {
-    Person person = accepted.person();
-    Account account =
-        ldap.orElseThrow().link(accepted.entry(), Optional.of(person.role()), accepted.tenant());
+  private boolean isUsable(Account account) {
+    return account.state() == Account.State.ACTIVE
+        && !account.directory().hasExpired(registry.now());
+  }
+
+  /** Returns the owner of a device password as they are now, if they may come in. Never blocks. */
+  public Optional<Person> device(Secret password) {
+    return credentials
+        .signIn()
+        .devices()
+        .verify(password, it -> owner(it).isPresent())
+        .flatMap(this::owner);
+  }
+
+  private Optional<Person> owner(Devices.Device device) {
+    Person.Means means = device.isLocal() ? Person.Means.LOCAL : Person.Means.LDAP;
+    return current(new Person(device.owner(), device.owner(), Role.ADMIN, means))
+        .filter(any -> registry.owner(device.owner()).isPresent())
+        .filter(any -> expiry(device).filter(it -> !registry.now().isBefore(it)).isEmpty())
+        .map(credentials.signIn().rules()::limited);
+  }
+
+  /** Returns when a device password ends unless the directory confirms its owner before. */
+  public Optional<Instant> expiry(Devices.Device device) {
+    return registry
+        .owner(device.owner())
+        .filter(it -> !it.isLocal())
+        .map(it -> it.confirmed().plus(DEVICES_OFFLINE));
+  }
+
+  /** Returns who the directory has just accepted, under their account's login. */
+  Person link(LdapEntry entry) {
+    Account account = ldap.orElseThrow().sync().afterLogin(entry);
     registry.saveIfPossible();
-    profiles.fromLdap(account.login(), person.display(), accepted.entry().mail());
-    return current(new Person(account.login(), person.display(), person.role(), person.means()));
+    return new Person(account.login(), entry.display(), account.role(), Person.Means.LDAP);
+  }
+
+  /** Says why an LDAP user may not log in although their password is right; for the audit log. */
+  Optional<String> refusal(Person person, Login.Purpose purpose) {
+    Account account = registry.owner(person.login()).orElse(null);
+    if (account == null || account.isLocal() || account.state() == Account.State.LOCKED) {
+      return Optional.of("the account is locked at this node");
+    } else if (registry.marks().has(account.login(), Mark.WAITING)) {
+      return Optional.of("the entry has an earlier account's login, and waits for an admin");
+    } else if (account.directory().hasExpired(registry.now())) {
+      return Optional.of("the entry has expired");
+    }
+    boolean isAdmitted =
+        purpose == Login.Purpose.COMMUNITY
+            || (isUsable(account) && (family().hasRole(account) || rules.admit(account)));
+    return isAdmitted
+        ? Optional.empty()
+        : Optional.of("they have no role, and no access rule names them");
   }
 
   /** Returns those of the active local accounts that have one of these ids. */
@@ -235,12 +283,13 @@ public final class AccountService implements AutoCloseable {
                 it -> it.isLocal() && it.state() == Account.State.ACTIVE && ids.contains(it.id()))
             .toList();
     Set<String> logins = chosen.stream().map(Account::login).collect(Collectors.toSet());
-    FactorRules rules = credentials.signIn().rules();
+    FactorRules factorRules = credentials.signIn().rules();
     return new AccountExport(
-        users.export(logins, login -> rules.isRequired() && rules.factors().of(login).isEmpty()),
+        users.export(
+            logins, login -> factorRules.isRequired() && factorRules.factors().of(login).isEmpty()),
         registry.export(chosen),
-        rules.factors().export(logins),
-        credentials.signIn().devices().export(logins),
+        factorRules.factors().export(logins),
+        chosen.stream().flatMap(it -> credentials.signIn().devices().export(it).stream()).toList(),
         profiles.export(list(), ids));
   }
 
@@ -284,11 +333,6 @@ public final class AccountService implements AutoCloseable {
     }
   }
 
-  /** Sets which unused logins only an admin may give out. */
-  public void reserve(Predicate<String> logins) {
-    reserved = logins;
-  }
-
   /**
    * Accepts an invitation, as {@link Invites#accept} does. A newcomer cannot choose a name that is
    * or was an account's, that is reserved or in the directory, or that a user of the machine has.
@@ -302,7 +346,7 @@ public final class AccountService implements AutoCloseable {
     if (isNew
         && LocalUsers.isName(login)
         && (registry.isTaken(login)
-            || reserved.test(login)
+            || rules.name(login)
             || UnixUsers.exists(login)
             || ldap.flatMap(accounts -> accounts.entry(new LoginName(login))).isPresent())) {
       throw new AuthException(Code.EXISTS, Message.of("account-name-taken", login));
@@ -358,9 +402,16 @@ public final class AccountService implements AutoCloseable {
     return new Family(registry.marks());
   }
 
-  /** Takes a guest out of the household, or back into it. */
+  /**
+   * Takes a guest out of the household, or into it. An LDAP user without a role becomes a guest.
+   */
   public Account setFriend(String typed, boolean friend) {
     Account account = get(typed);
+    if (lacksRole(account)) {
+      // The mark comes first, so that a friend is at no moment of the family.
+      family().set(account.login(), !friend);
+      account = grant(account, Optional.of(Role.GUEST));
+    }
     if (friend && account.role() != Role.GUEST) {
       throw new AuthException(Code.CONFLICT, Message.of("friend-not-guest", account.login()));
     }
@@ -374,9 +425,28 @@ public final class AccountService implements AutoCloseable {
     return account;
   }
 
-  /** Gives a local user another role and logs them out. Their tokens are lowered, never raised. */
+  private boolean lacksRole(Account account) {
+    return !account.isLocal()
+        && account.granted().isEmpty()
+        && (account.directory().isKnown() || !family().hasRole(account))
+        && ldap.flatMap(it -> it.roleOfGroups(account)).isEmpty();
+  }
+
+  /**
+   * Gives a local user another role and logs them out, or an LDAP user a role that they have
+   * whatever their groups are. Their tokens are lowered, never raised.
+   */
   public Account setRole(String typed, Role role) {
-    Account account = local(typed);
+    Account account = registry.local(AccountNames.fold(typed)).orElseGet(() -> get(typed));
+    if (!account.isLocal()) {
+      Optional<Role> higher =
+          ldap.flatMap(it -> it.roleOfGroups(account)).filter(it -> !role.includes(it));
+      if (higher.isPresent()) {
+        throw new AuthException(
+            Code.CONFLICT, Message.of("role-from-groups", account.login(), higher.get().word()));
+      }
+      return grant(account, Optional.of(role));
+    }
     if (role != account.role()) {
       users.checkRole(account.login(), role);
       if (account.role() == Role.TENANT) {
@@ -386,12 +456,38 @@ public final class AccountService implements AutoCloseable {
       users.setRole(account.login(), role);
       family().add(account.login());
       registry.saveIfPossible();
-      credentials.signIn().devices().setRole(account.login(), role);
       credentials.logOut(account.login());
       // A code for a guest's account must not become one for an admin's.
       credentials.invites().withdrawResets(account.login());
     }
     return account.with(account.state(), role);
+  }
+
+  /** Leaves an LDAP user with what their groups give them. */
+  public Account withdrawRole(String typed) {
+    Account account = get(typed);
+    if (account.isLocal()) {
+      throw new AuthException(Code.CONFLICT, Message.of("role-of-local-user", account.login()));
+    }
+    return grant(account, Optional.empty());
+  }
+
+  private Account grant(Account account, Optional<Role> role) {
+    LdapAccounts accounts =
+        ldap.orElseThrow(
+            () ->
+                new AuthException(
+                    Code.CONFLICT, Message.of("account-not-in-ldap", account.login())));
+    Account granted = accounts.sync().grant(account, role);
+    boolean unused = accounts.recheck(List.of(granted));
+    Account now = registry.owner(account.login()).orElseThrow();
+    if (role.isPresent() && !now.exists()) {
+      accounts.sync().grant(now, account.granted());
+      throw new AuthException(
+          Code.CONFLICT, Message.of("account-entry-not-shown", account.login()));
+    }
+    registry.save();
+    return now;
   }
 
   /**
@@ -409,7 +505,7 @@ public final class AccountService implements AutoCloseable {
                         .flatMap(
                             accounts ->
                                 LoginName.parse(typed)
-                                    .map(name -> accounts.create(name.text(), Role.GUEST))))
+                                    .map(name -> accounts.sync().create(name.text()))))
             .orElseThrow(() -> LocalUsers.notFound(typed));
     Account locked = setState(account, Account.State.LOCKED);
     credentials.suspend(locked);
@@ -417,9 +513,10 @@ public final class AccountService implements AutoCloseable {
     return locked;
   }
 
-  /** Lets a locked account in again. */
+  /** Lets a locked account in again, or one that waits as another person than its namesake. */
   public Account unlock(String typed) {
     Account account = setState(get(typed), Account.State.ACTIVE);
+    namesakes().settle(account.login());
     registry.save();
     return account;
   }
@@ -427,7 +524,7 @@ public final class AccountService implements AutoCloseable {
   private Account setState(Account account, Account.State state) {
     if (!account.isLocal()) {
       // Under the same lock as logins, so that none of them writes the old state back.
-      synchronized (ldap.isPresent() ? ldap.get() : registry) {
+      synchronized (ldap.isPresent() ? ldap.get().sync() : registry) {
         Account now = registry.owner(account.login()).orElse(account);
         // Without a UUID, a revived account would go to the next entry of that name.
         if (now.exists() || !now.uuids().isEmpty()) {
@@ -444,13 +541,18 @@ public final class AccountService implements AutoCloseable {
 
   /** Deletes all credentials of an account. A local one is removed; an LDAP one stays locked. */
   public Account remove(String typed) {
-    Account account = get(typed);
+    // An excluded account's name may already be what a namesake types.
+    Account account =
+        removedFromLdap(typed)
+            .filter(it -> it.state() == Account.State.EXCLUDED)
+            .orElseGet(() -> get(typed));
     if (account.isLocal()) {
       // The name must be on disk as taken before the user goes.
       registry.save();
       users.remove(account.login());
     } else {
       setState(account, Account.State.LOCKED);
+      ldap.ifPresent(it -> it.sync().grant(account, Optional.empty()));
     }
     credentials.revoke(account);
     credentials.signIn().rules().forget(account.login());
@@ -458,38 +560,6 @@ public final class AccountService implements AutoCloseable {
     visitors.forget(account.login());
     registry.save();
     return account;
-  }
-
-  /**
-   * Gives an LDAP account to the entry that has its name now: one made anew for the same person.
-   */
-  public Account relink(String login) {
-    Account old =
-        registry.owner(AccountNames.fold(login)).orElseThrow(() -> LocalUsers.notFound(login));
-    Account now =
-        ldap.filter(any -> !old.isLocal())
-            .flatMap(
-                accounts ->
-                    accounts
-                        .find(new LoginName(old.typed()))
-                        .or(
-                            () ->
-                                registry
-                                    .all()
-                                    .filter(
-                                        other ->
-                                            !other.isLocal()
-                                                && other.exists()
-                                                && other.typed().equals(old.typed())
-                                                && !other.id().equals(old.id()))
-                                    .max(Comparator.comparing(Account::created))))
-            .orElseThrow(
-                () ->
-                    new AuthException(
-                        Code.CONFLICT, Message.of("account-not-relinked", old.login())));
-    Account linked = now.id().equals(old.id()) ? now : ldap.orElseThrow().merge(now, old);
-    registry.save();
-    return linked;
   }
 
   /** Runs {@code withdraw} if that account is locked, removed or demoted before the agent stops. */

@@ -67,6 +67,13 @@ public final class FactorRules {
     return person.role() == Role.ADMIN && isRequired() && factors.of(person.login()).isEmpty();
   }
 
+  /** Returns somebody as a viewer if they lack a second factor. */
+  Person limited(Person person) {
+    return isLacking(person)
+        ? new Person(person.login(), person.display(), Role.VIEWER, person.means())
+        : person;
+  }
+
   /** Adds an app for codes to the account of who has typed their password just now. */
   public void addCodes(Person owner, String name, String key, String code) {
     add(owner, () -> factors.addCodes(owner.login(), name, key, code));

@@ -4,8 +4,8 @@ import community.cloudy.auth.AccountMarks.Mark;
 
 /**
  * Answers who is of the family (the household). For a local guest that is stored. Whoever may see
- * the node is, a mere tenant is not, and an LDAP guest is unless an admin has said otherwise.
- * Thread-safe.
+ * the node is, a mere tenant is not, and an LDAP guest is unless an admin has said otherwise. Being
+ * in the directory is not enough. Thread-safe.
  */
 public final class Family {
   private final AccountMarks marks;
@@ -16,7 +16,13 @@ public final class Family {
 
   /** Tells whether an account gets the apps that are for the family. */
   public boolean includes(Account account) {
-    return account.role() != Role.TENANT && !isFriend(account);
+    return account.role() != Role.TENANT && !isFriend(account) && hasRole(account);
+  }
+
+  /** Tells whether its role was given to it; without one, an LDAP account counts as a friend. */
+  public boolean hasRole(Account account) {
+    return !marks.has(account.login(), Mark.NO_ROLE)
+        && !marks.has(account.login(), Mark.ROLE_UNCHECKED);
   }
 
   /** Tells whether an account is a guest who is not of the family. */

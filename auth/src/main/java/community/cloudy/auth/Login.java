@@ -7,7 +7,6 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -88,6 +87,25 @@ public final class Login {
    * @param from the address they come from; empty for a unix socket
    */
   public LoginResult attempt(String typed, Secret password, Optional<InetAddress> from) {
+    return attempt(typed, password, from, Purpose.NODE);
+  }
+
+  /**
+   * Tries them for a service of the whole community, which a member of the directory needs no role
+   * for. Never open a session with the result.
+   */
+  public LoginResult identify(String typed, Secret password, Optional<InetAddress> from) {
+    return attempt(typed, password, from, Purpose.COMMUNITY);
+  }
+
+  /** What somebody logs in to. */
+  enum Purpose {
+    NODE,
+    COMMUNITY
+  }
+
+  private LoginResult attempt(
+      String typed, Secret password, Optional<InetAddress> from, Purpose purpose) {
     Optional<LoginName> name =
         LoginName.parse(typed).filter(good -> password.length() <= MAX_PASSWORD_BYTES);
     String account = name.map(this::counted).orElse("");
@@ -103,7 +121,7 @@ public final class Login {
             () ->
                 name.isEmpty()
                     ? refuse(password, "not a login")
-                    : judge(name.get(), new LoginName(account), password));
+                    : judge(name.get(), new LoginName(account), password, purpose));
     settle(judgement, attempt);
     return judgement.result();
   }
@@ -153,20 +171,20 @@ public final class Login {
   }
 
   /** "Núria Puig" is the local user nuria-puig, or else may be somebody new from the directory. */
-  private Judgement judge(LoginName name, LoginName local, Secret password) {
+  private Judgement judge(LoginName name, LoginName local, Secret password, Purpose purpose) {
     if (directory.isEmpty() || LocalUsers.isName(name.text()) || !LocalUsers.isName(local.text())) {
-      return judge(locals.has(local) ? local : name, password);
+      return judge(locals.has(local) ? local : name, password, purpose);
     }
     Optional<Person> person = locals.verify(local, password);
     if (person.isPresent()) {
       return accept(person.get());
     }
     // That was a guess at the local user's password, whatever the directory says.
-    Judgement second = judgeOrUnavailable(() -> judge(name, password));
+    Judgement second = judgeOrUnavailable(() -> judge(name, password, purpose));
     return new Judgement(second.result(), second.why(), true);
   }
 
-  private Judgement judge(LoginName name, Secret password) {
+  private Judgement judge(LoginName name, Secret password, Purpose purpose) {
     if (locals.has(name)) {
       return locals
           .verify(name, password)
@@ -178,7 +196,7 @@ public final class Login {
     }
     Verdict verdict = directory.get().apply(name, password);
     if (verdict instanceof Verdict.Accepted accepted) {
-      return welcome(name, accepted, password);
+      return welcome(name, accepted, password, purpose);
     }
     if (verdict instanceof Verdict.Refused refused) {
       offline.forget(name);
@@ -187,40 +205,46 @@ public final class Login {
       return new Judgement(new LoginResult.Rejected(refused.refusal()), no.why(), no.counts());
     }
     if (verdict instanceof Verdict.Unreachable unreachable) {
-      return recall(name, password, unreachable);
+      return recall(name, password, unreachable, purpose);
     }
     Verdict.Unable why = (Verdict.Unable) verdict;
     return new Judgement(
         new LoginResult.Unavailable(why.reason(), why.remedy()), why.reason().toString(), false);
   }
 
-  private Judgement welcome(LoginName name, Verdict.Accepted accepted, Secret password) {
-    Person person = accepted.person();
+  private Judgement welcome(
+      LoginName name, Verdict.Accepted accepted, Secret password, Purpose purpose) {
+    LdapEntry entry = accepted.entry();
     // The filter may find an entry by another name than its login.
-    if (LoginName.parse(person.login()).filter(locals::has).isPresent()) {
-      return refuse(
-          password, "the directory calls them " + person.login() + ", as a local user is");
+    if (LoginName.parse(entry.login()).filter(locals::has).isPresent()) {
+      return refuse(password, "the directory calls them " + entry.login() + ", as a local user is");
     }
-    Optional<Person> admitted =
-        accounts.map(all -> all.admit(accepted)).orElse(Optional.of(person));
-    if (admitted.isEmpty()) {
-      return refuse(password, "the account is locked at this node");
+    Person person =
+        accounts
+            .map(all -> all.link(entry))
+            .orElseGet(
+                () ->
+                    new Person(
+                        entry.login(),
+                        entry.display(),
+                        accepted.role().orElseThrow(),
+                        Person.Means.LDAP));
+    Optional<String> refusal = accounts.flatMap(all -> all.refusal(person, purpose));
+    if (refusal.isPresent()) {
+      return refuse(password, refusal.get());
     }
-    offline.remember(name, new Verdict.Accepted(admitted.get(), accepted.units()), password);
-    return accept(admitted.get(), accepted.units());
+    offline.remember(name, person, password);
+    return accept(person);
   }
 
   /** Asks the memory. A guess counts here, and looks the same as not being remembered. */
-  private Judgement recall(LoginName name, Secret password, Verdict.Unreachable why) {
+  private Judgement recall(
+      LoginName name, Secret password, Verdict.Unreachable why, Purpose purpose) {
     return offline
         .verify(name, password)
-        .filter(known -> LoginName.parse(known.person().login()).filter(locals::has).isEmpty())
-        .flatMap(
-            known ->
-                accounts
-                    .map(all -> all.current(known.person()))
-                    .orElse(Optional.of(known.person()))
-                    .map(person -> accept(person, known.units())))
+        .filter(known -> LoginName.parse(known.login()).filter(locals::has).isEmpty())
+        .filter(known -> accounts.flatMap(all -> all.refusal(known, purpose)).isEmpty())
+        .map(known -> accept(accounts.flatMap(all -> all.current(known)).orElse(known)))
         .orElse(
             new Judgement(
                 new LoginResult.Unavailable(
@@ -230,11 +254,7 @@ public final class Login {
   }
 
   private static Judgement accept(Person person) {
-    return accept(person, Set.of());
-  }
-
-  private static Judgement accept(Person person, Set<String> units) {
-    return new Judgement(new LoginResult.Accepted(person, units), "", false);
+    return new Judgement(new LoginResult.Accepted(person), "", false);
   }
 
   private static Judgement reject(String why) {

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,8 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,8 +26,8 @@ import org.slf4j.LoggerFactory;
  * has expired is deleted a year later. The private file has one line each:
  *
  * <pre>
- * name:login:display:role:since:verifier:units
- * maria:maria:Maria Puig:operator:20261124T101500Z:$argon2id$v=19$m=7168,t=5,p=1$...:cn=ops,o=x
+ * name:login:display:role:since:verifier:(unused)
+ * maria:maria:Maria Puig:operator:20261124T101500Z:$argon2id$v=19$m=7168,t=5,p=1$...:
  * </pre>
  *
  * <p>{@code name} is what was typed, {@code since} the time of the success. A line without a name
@@ -40,7 +37,6 @@ import org.slf4j.LoggerFactory;
 public final class OfflineCache {
   private static final Logger log = LoggerFactory.getLogger(OfflineCache.class);
   private static final int MAX_ENTRIES = 1000;
-  private static final int MAX_UNITS = 3000;
   private static final Duration REFRESHED_EVERY = Duration.ofHours(1);
   private static final Duration KEPT = Duration.ofDays(366);
 
@@ -70,7 +66,7 @@ public final class OfflineCache {
     this.processKey = Opaque.key(random);
   }
 
-  private record Entry(Person person, Set<String> units, Instant since, String verifier) {
+  private record Entry(Person person, Instant since, String verifier) {
     List<String> fields(String name) {
       return List.of(
           name,
@@ -79,7 +75,7 @@ public final class OfflineCache {
           person.role().word(),
           LineFile.text(since),
           verifier,
-          String.join("\n", units));
+          "");
     }
   }
 
@@ -97,19 +93,18 @@ public final class OfflineCache {
       PasswordHash hash,
       InstantSource clock,
       SecureRandom random) {
-    LineFile file =
-        new LineFile(
-            path,
-            Message.of("part-offline-logins"),
-            "Cloudy: name:login:display:role:since:verifier:units",
-            7);
-    OfflineCache cache = new OfflineCache(file, origin, life, hash, clock, random);
+    OfflineCache cache = new OfflineCache(fileAt(path), origin, life, hash, clock, random);
     if (life.isZero()) {
       cache.delete();
     } else {
       cache.load();
     }
     return cache;
+  }
+
+  static LineFile fileAt(Path path) {
+    String header = "Cloudy: name:login:display:role:since:verifier:(unused)";
+    return new LineFile(path, Message.of("part-offline-logins"), header, 7);
   }
 
   private void load() {
@@ -131,8 +126,7 @@ public final class OfflineCache {
   private Entry entry(List<String> fields) {
     Role role = file.role(fields.get(3));
     Person person = new Person(fields.get(1), fields.get(2), role, Person.Means.LDAP_OFFLINE);
-    Set<String> units = fields.get(6).lines().collect(Collectors.toUnmodifiableSet());
-    return new Entry(person, units, file.time(fields.get(4)), fields.get(5));
+    return new Entry(person, file.time(fields.get(4)), fields.get(5));
   }
 
   /** Returns how many people can log in offline. */
@@ -145,14 +139,13 @@ public final class OfflineCache {
    * again costs no slow hash within one process, and no write within an hour. Where the hasher is
    * busy nothing is remembered: the login counts, not the memory of it.
    */
-  void remember(LoginName name, Verdict.Accepted accepted, Secret password) {
+  void remember(LoginName name, Person person, Secret password) {
     if (life.isZero()) {
       return;
     }
-    Person offline = accepted.person().with(Person.Means.LDAP_OFFLINE);
-    Set<String> units = bounded(accepted.units());
+    Person offline = person.with(Person.Means.LDAP_OFFLINE);
     byte[] mac = Opaque.mac(processKey, name.text() + '\0' + password.revealText());
-    if (refreshed(name.text(), offline, units, mac)) {
+    if (refreshed(name.text(), offline, mac)) {
       return;
     }
     String verifier;
@@ -163,25 +156,10 @@ public final class OfflineCache {
       drop(name.text());
       return;
     }
-    put(name.text(), new Entry(offline, units, clock.instant(), verifier), mac);
+    put(name.text(), new Entry(offline, clock.instant(), verifier), mac);
   }
 
-  /** Returns what of {@code units} there is room for in a line. */
-  private static Set<String> bounded(Set<String> units) {
-    Set<String> kept = new TreeSet<>();
-    int room = MAX_UNITS;
-    for (String unit : new TreeSet<>(units)) {
-      room -= unit.length() + 1;
-      if (room < 0) {
-        break;
-      }
-      kept.add(unit);
-    }
-    return kept;
-  }
-
-  private synchronized boolean refreshed(
-      String name, Person person, Set<String> units, byte[] mac) {
+  private synchronized boolean refreshed(String name, Person person, byte[] mac) {
     Optional<Entry> entry = Optional.ofNullable(entries.get(name));
     byte[] known = macs.getOrDefault(name, new byte[0]);
     if (entry.isEmpty() || !MessageDigest.isEqual(mac, known)) {
@@ -190,9 +168,9 @@ public final class OfflineCache {
     }
     Instant now = clock.instant();
     boolean old = Duration.between(entry.get().since(), now).abs().compareTo(REFRESHED_EVERY) >= 0;
-    boolean same = entry.get().person().equals(person) && entry.get().units().equals(units);
+    boolean same = entry.get().person().equals(person);
     if (old || !same || unsaved) {
-      entries.put(name, new Entry(person, units, now, entry.get().verifier()));
+      entries.put(name, new Entry(person, now, entry.get().verifier()));
       save();
     }
     return true;
@@ -225,12 +203,10 @@ public final class OfflineCache {
    *
    * @throws AuthException {@link Code#BUSY}
    */
-  Optional<Verdict.Accepted> verify(LoginName name, Secret password) {
+  Optional<Person> verify(LoginName name, Secret password) {
     Optional<Entry> entry = fresh(name.text());
     boolean right = hash.verify(password, entry.map(Entry::verifier).orElse(""));
-    return entry
-        .filter(found -> right)
-        .map(found -> new Verdict.Accepted(found.person(), found.units()));
+    return entry.filter(found -> right).map(Entry::person);
   }
 
   private synchronized Optional<Entry> fresh(String name) {
@@ -245,13 +221,6 @@ public final class OfflineCache {
     hashing.remove(name.text());
     Optional<Entry> entry = Optional.ofNullable(entries.get(name.text()));
     forgetAccount(entry.map(found -> found.person().login()).orElse(name.text()));
-  }
-
-  /** Returns the groups that the directory named last, by login. */
-  synchronized Map<String, Set<String>> units() {
-    return entries.values().stream()
-        .sorted(Comparator.comparing(Entry::since))
-        .collect(Collectors.toMap(it -> it.person().login(), Entry::units, (old, last) -> last));
   }
 
   synchronized List<Person> people() {

@@ -31,7 +31,7 @@ public final class Profiles {
    * What is known of somebody; each part may be empty.
    *
    * @param mail as they or an admin typed it; nobody has verified it
-   * @param ldapMail of their LDAP entry at their last login
+   * @param ldapMail of their LDAP entry, as last seen
    */
   public record Profile(String display, String mail, String ldapMail) {
     static final Profile NONE = new Profile("", "", "");
@@ -57,7 +57,10 @@ public final class Profiles {
 
   /** Returns the name to show for somebody. */
   public String display(Person person) {
-    String own = person.means() == Person.Means.LOCAL ? of(person.login()).display() : "";
+    // The others may be Unix users, who are not the account of that name.
+    boolean isAccount =
+        person.means() != Person.Means.SOCKET && person.means() != Person.Means.TOKEN;
+    String own = isAccount ? of(person.login()).display() : "";
     return own.isEmpty() ? person.display() : own;
   }
 

@@ -30,7 +30,7 @@ final class RememberedDevices {
 
   RememberedDevices(Path path, InstantSource clock) {
     this.clock = clock;
-    file = new LineFile(path, Message.of("part-sessions"), Sessions.HEADER + ":device", NAME + 1);
+    file = fileAt(path);
     try {
       file.read()
           .forEach(
@@ -44,6 +44,10 @@ final class RememberedDevices {
       all.clear();
       discard();
     }
+  }
+
+  static LineFile fileAt(Path path) {
+    return new LineFile(path, Message.of("part-sessions"), Sessions.HEADER + ":device", NAME + 1);
   }
 
   synchronized void add(String key, Session session, String device) {

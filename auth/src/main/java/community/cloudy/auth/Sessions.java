@@ -20,7 +20,6 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +37,7 @@ public final class Sessions implements AutoCloseable {
   public static final Duration REMEMBERED = Duration.ofDays(90);
 
   static final String HEADER =
-      "Cloudy: sha256:login:display:role:means:from:opened:used:groups:browser";
+      "Cloudy: sha256:login:display:role:means:from:opened:used:(unused):browser";
 
   private final LineFile file;
   private final RememberedDevices remembered;
@@ -110,7 +109,6 @@ public final class Sessions implements AutoCloseable {
     Person person = new Person(fields.get(1), fields.get(2), file.role(fields.get(3)), means);
     return new Session(
         person,
-        fields.stream().skip(8).limit(1).flatMap(String::lines).collect(Collectors.toSet()),
         fields.get(5),
         file.time(fields.get(6)),
         file.time(fields.get(7)),
@@ -150,7 +148,7 @@ public final class Sessions implements AutoCloseable {
         session.from(),
         LineFile.text(session.opened()),
         LineFile.text(session.used()),
-        String.join("\n", session.units()),
+        "",
         session.browser());
   }
 
@@ -182,35 +180,27 @@ public final class Sessions implements AutoCloseable {
   /**
    * A session, without what it is known by.
    *
-   * @param person who; {@link Person#means} tells whether they logged in offline
-   * @param units the DNs of their groups and of what their entry lies in, as {@link
-   *     LoginResult.Accepted} has them
+   * @param person who, and the highest role that this login may have; {@link
+   *     AccountService#current} says what they are now
    * @param from where they logged in from, as the caller of {@link #open} said
    * @param opened when
    * @param used when last
    * @param browser its User-Agent without version numbers; empty if unknown
    */
-  public record Session(
-      Person person, Set<String> units, String from, Instant opened, Instant used, String browser) {
+  public record Session(Person person, String from, Instant opened, Instant used, String browser) {
     /** Makes one of an unknown browser. */
-    public Session(Person person, Set<String> units, String from, Instant opened, Instant used) {
-      this(person, units, from, opened, used, "");
-    }
-
-    /** Copies the set. */
-    public Session {
-      units = Set.copyOf(units);
+    public Session(Person person, String from, Instant opened, Instant used) {
+      this(person, from, opened, used, "");
     }
 
     private Session later(long seconds) {
       return new Session(
-          person, units, from, opened.plusSeconds(seconds), used.plusSeconds(seconds), browser);
+          person, from, opened.plusSeconds(seconds), used.plusSeconds(seconds), browser);
     }
 
     private Session notAfter(Instant now) {
       return new Session(
           person,
-          units,
           from,
           opened.isAfter(now) ? now : opened,
           used.isAfter(now) ? now : used,
@@ -236,18 +226,13 @@ public final class Sessions implements AutoCloseable {
   public record Opened(Secret id, String csrf) {}
 
   /** Logs {@code person} in. */
-  public Opened open(Person person, String from) {
-    return open(person, Set.of(), from);
-  }
-
-  /** Logs {@code person} in, whose groups are {@code units}. */
-  public synchronized Opened open(Person person, Set<String> units, String from) {
+  public synchronized Opened open(Person person, String from) {
     Instant now = running.instant();
     purge(now);
     makeRoom(session -> session.person().login().equals(person.login()), limits.perPerson());
     makeRoom(session -> true, limits.total());
     Secret id = Opaque.next("", random);
-    sessions.put(key(id), new Session(person, units, Printable.cut(from, 64), now, now));
+    sessions.put(key(id), new Session(person, Printable.cut(from, 64), now, now));
     return new Opened(id, csrf(id));
   }
 
@@ -255,22 +240,21 @@ public final class Sessions implements AutoCloseable {
    * Logs in somebody whose browser showed the session {@code before}. If that is theirs, it begins
    * anew and keeps its id, by which the sites and apps that they are in know them; another's ends.
    */
-  public Opened openAfter(Optional<Secret> before, Person person, Set<String> units, String from) {
-    Optional<Opened> same = before.flatMap(id -> beginAnew(id, person, units, from));
+  public Opened openAfter(Optional<Secret> before, Person person, String from) {
+    Optional<Opened> same = before.flatMap(id -> beginAnew(id, person, from));
     if (same.isEmpty()) {
       before.ifPresent(this::close);
     }
-    return same.orElseGet(() -> open(person, units, from));
+    return same.orElseGet(() -> open(person, from));
   }
 
-  private synchronized Optional<Opened> beginAnew(
-      Secret id, Person person, Set<String> units, String from) {
+  private synchronized Optional<Opened> beginAnew(Secret id, Person person, String from) {
     Instant now = running.instant();
     purge(now);
     if (findForApps(id).filter(old -> old.person().login().equals(person.login())).isEmpty()) {
       return Optional.empty();
     }
-    sessions.put(key(id), new Session(person, units, Printable.cut(from, 64), now, now));
+    sessions.put(key(id), new Session(person, Printable.cut(from, 64), now, now));
     return Optional.of(new Opened(id, csrf(id)));
   }
 
@@ -282,8 +266,7 @@ public final class Sessions implements AutoCloseable {
             sessions.computeIfPresent(
                 key(id),
                 (k, old) ->
-                    new Session(
-                        old.person(), old.units(), old.from(), old.opened(), now, old.browser())))
+                    new Session(old.person(), old.from(), old.opened(), now, old.browser())))
         .map(session -> session.later(ahead()));
   }
 
@@ -337,8 +320,8 @@ public final class Sessions implements AutoCloseable {
   }
 
   /**
-   * Calls {@code watcher} whenever somebody has ended sessions, before whoever did so hears of it.
-   * Those that end by themselves are not told.
+   * Calls {@code watcher} whenever somebody has ended sessions or a person's groups have changed,
+   * before whoever did so hears of it. Those that end by themselves are not told.
    *
    * @return ends the calls
    */
@@ -355,9 +338,14 @@ public final class Sessions implements AutoCloseable {
 
   private int told(int ended) {
     if (ended > 0) {
-      watchers.forEach(Runnable::run);
+      tellWatchers();
     }
     return ended;
+  }
+
+  /** Tells that somebody may have lost access. */
+  void tellWatchers() {
+    watchers.forEach(Runnable::run);
   }
 
   /** Ends all sessions of {@code login}; returns how many. */
@@ -370,8 +358,7 @@ public final class Sessions implements AutoCloseable {
     String browser = Printable.cut(userAgent.replaceAll("[^A-Za-z]", ""), 200);
     sessions.computeIfPresent(
         key(id),
-        (k, old) ->
-            new Session(old.person(), old.units(), old.from(), old.opened(), old.used(), browser));
+        (k, old) -> new Session(old.person(), old.from(), old.opened(), old.used(), browser));
   }
 
   /**

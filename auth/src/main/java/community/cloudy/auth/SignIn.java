@@ -236,8 +236,7 @@ public final class SignIn {
         .findFirst()
         .map(
             user ->
-                new LoginResult.Accepted(
-                    new Person(name, name, user.role(), Person.Means.LOCAL), Set.of()));
+                new LoginResult.Accepted(new Person(name, name, user.role(), Person.Means.LOCAL)));
   }
 
   private LoginResult confirmed(LoginResult.Accepted who, String by, String from) {
@@ -248,14 +247,6 @@ public final class SignIn {
   }
 
   private LoginResult admitted(LoginResult.Accepted who) {
-    Person person = who.person();
-    LoginResult.Accepted in =
-        rules.isLacking(person)
-            ? new LoginResult.Accepted(
-                new Person(person.login(), person.display(), Role.VIEWER, person.means()),
-                who.units())
-            : who;
-    devices.renew(in);
-    return in;
+    return new LoginResult.Accepted(rules.limited(who.person()));
   }
 }

@@ -14,8 +14,11 @@ public interface UserDirectory {
   /** What the directory says about a name or an account. */
   sealed interface Presence {}
 
-  /** The entry is there; {@code role} is empty if its groups give it none or are not seen. */
-  record Present(LdapEntry entry, Optional<Role> role, boolean tenant) implements Presence {}
+  /** The entry is there. */
+  record Present(LdapEntry entry) implements Presence {}
+
+  /** The account's entry is gone, and another has its name. */
+  record Replaced(LdapEntry namesake) implements Presence {}
 
   /** Why there is no entry to return. */
   enum Missing implements Presence {
@@ -40,14 +43,17 @@ public interface UserDirectory {
    */
   Optional<String> id();
 
-  /** An anonymous search may miss groups that people see at login, so it decides no role. */
+  /** Tells whether a search sees all that a login sees; an anonymous one may not. */
   boolean seesGroups();
 
   /** Tells whether only those can log in whom a search finds. */
   boolean searchesAtLogin();
 
-  /** Returns the role of somebody who is in no group. */
-  Optional<Role> everybodysRole();
+  /** Returns the highest of a granted role and the roles of some groups; empty if there is none. */
+  Optional<Role> role(Set<String> groups, Optional<Role> granted);
+
+  /** Tells whether some groups give the right to be hosted. */
+  boolean givesTenancy(Set<String> groups);
 
   /** Returns a digest of the settings that decide who is admitted. */
   String settings();

@@ -2,33 +2,18 @@ package community.cloudy.auth;
 
 import community.cloudy.base.Message;
 import java.util.Optional;
-import java.util.Set;
 
 /** What the directory says of a login and a password. */
 public sealed interface Verdict {
   /**
-   * They are right, and the person has a role.
+   * They are right.
    *
-   * @param person who
-   * @param units the DNs of the groups they are in and of what their entry lies in
-   * @param entry what identifies them
-   * @param tenant whether their groups give the right to be hosted
+   * @param role the one that their groups give them
    */
-  record Accepted(Person person, Set<String> units, LdapEntry entry, boolean tenant)
-      implements Verdict {
-    /** Makes one of an entry of which only the login is known. */
-    public Accepted(Person person, Set<String> units) {
-      this(person, units, LdapEntry.named(person.login()), false);
-    }
-
-    /** Copies the set. */
-    public Accepted {
-      units = Set.copyOf(units);
-    }
-  }
+  record Accepted(LdapEntry entry, Optional<Role> role) implements Verdict {}
 
   /**
-   * A server said no, or nobody has that name, or a role is missing: final.
+   * A server said no, or nobody has that name: final.
    *
    * @param why for the audit log, never for who tries
    * @param refusal what the directory has who tries do about it, if anything

@@ -59,6 +59,14 @@ final class LoginTest {
     return login.attempt(name, PASSWORD, FROM);
   }
 
+  private static Verdict verdictOf(Person who) {
+    String name = who.login();
+    LdapEntry entry =
+        new LdapEntry(
+            name, name, Set.of(name), Set.of(), true, who.display(), "", DirectoryState.NONE);
+    return new Verdict.Accepted(entry, Optional.of(who.role()));
+  }
+
   private static Person accepted(LoginResult result) {
     assertThat(result).isInstanceOf(LoginResult.Accepted.class);
     return ((LoginResult.Accepted) result).person();
@@ -66,7 +74,7 @@ final class LoginTest {
 
   @Test
   void asksTheDirectoryForWhoIsNotLocal() {
-    verdict = new Verdict.Accepted(JOAN, Set.of());
+    verdict = verdictOf(JOAN);
 
     assertThat(accepted(attempt(" Joan"))).isEqualTo(JOAN);
     assertThat(asked).containsExactly("joan");
@@ -75,7 +83,7 @@ final class LoginTest {
   @Test
   void neverAsksTheDirectoryForALocalUser() {
     locals.add("maria", Role.ADMIN, PASSWORD);
-    verdict = new Verdict.Accepted(JOAN, Set.of());
+    verdict = verdictOf(JOAN);
 
     assertThat(accepted(attempt("MARIA")).means()).isEqualTo(Person.Means.LOCAL);
     assertThat(login.attempt("maria", Secret.of("wrong"), FROM))
@@ -86,8 +94,7 @@ final class LoginTest {
   @Test
   void doesNotLetTheDirectoryNameSomebodyAsALocalUser() {
     locals.add("maria", Role.ADMIN, PASSWORD);
-    verdict =
-        new Verdict.Accepted(new Person("maria", "", Role.VIEWER, Person.Means.LDAP), Set.of());
+    verdict = verdictOf(new Person("maria", "", Role.VIEWER, Person.Means.LDAP));
 
     assertThat(attempt("maria@example.org")).isInstanceOf(LoginResult.Rejected.class);
   }
@@ -117,7 +124,7 @@ final class LoginTest {
 
   @Test
   void remembersOnlyForWhenNoServerIsReached() {
-    verdict = new Verdict.Accepted(JOAN, Set.of());
+    verdict = verdictOf(JOAN);
     attempt("joan");
 
     verdict = new Verdict.Unreachable(DOWN, WAIT);
@@ -130,7 +137,7 @@ final class LoginTest {
 
   @Test
   void forgetsWhoIsRejected() {
-    verdict = new Verdict.Accepted(JOAN, Set.of());
+    verdict = verdictOf(JOAN);
     attempt("joan");
     verdict = new Verdict.Refused("the directory refuses the password");
     attempt("joan");
@@ -141,7 +148,7 @@ final class LoginTest {
 
   @Test
   void answersTheUnknownAndTheWrongAlikeWhileOffline() {
-    verdict = new Verdict.Accepted(JOAN, Set.of());
+    verdict = verdictOf(JOAN);
     attempt("joan");
     verdict = new Verdict.Unreachable(DOWN, WAIT);
 
@@ -233,7 +240,7 @@ final class LoginTest {
     for (int i = 0; i < 4; i++) {
       attempt("joan");
     }
-    verdict = new Verdict.Accepted(JOAN, Set.of());
+    verdict = verdictOf(JOAN);
     for (int i = 0; i < 30; i++) {
       assertThat(accepted(attempt("joan"))).isEqualTo(JOAN);
     }
@@ -241,7 +248,7 @@ final class LoginTest {
 
   @Test
   void writesNoPasswordToTheAuditLog() {
-    verdict = new Verdict.Accepted(JOAN, Set.of());
+    verdict = verdictOf(JOAN);
     attempt("joan");
     verdict = new Verdict.Refused("x");
     attempt("joan");

@@ -24,8 +24,6 @@ final class OfflineCacheTest {
   private static final LoginName NAME = new LoginName("maria");
   private static final Person MARIA =
       new Person("maria", "Maria: Puig", Role.OPERATOR, Person.Means.LDAP);
-  private static final Verdict.Accepted ACCEPTED =
-      new Verdict.Accepted(MARIA, Set.of("cn=ops,o=x", "ou=a:b#,o=x"));
   private static final Roles ROLES = new Roles(Map.of(Role.VIEWER, Set.of("*")));
 
   @TempDir private Path folder;
@@ -64,7 +62,7 @@ final class OfflineCacheTest {
 
   private OfflineCache withMaria() {
     OfflineCache cache = open();
-    cache.remember(NAME, ACCEPTED, PASSWORD);
+    cache.remember(NAME, MARIA, PASSWORD);
     return cache;
   }
 
@@ -72,8 +70,7 @@ final class OfflineCacheTest {
   void remembersAcrossRestartsAndMarksThePerson() {
     withMaria();
 
-    assertThat(open().verify(NAME, PASSWORD))
-        .contains(new Verdict.Accepted(MARIA.with(Person.Means.LDAP_OFFLINE), ACCEPTED.units()));
+    assertThat(open().verify(NAME, PASSWORD)).contains(MARIA.with(Person.Means.LDAP_OFFLINE));
     assertThat(open().verify(NAME, Secret.of("planted-canarz"))).isEmpty();
     assertThat(open().verify(new LoginName("joan"), PASSWORD)).isEmpty();
   }
@@ -102,7 +99,7 @@ final class OfflineCacheTest {
     assertThat(open().verify(NAME, PASSWORD)).isPresent();
 
     clock.advance(Duration.ofDays(367 + 7));
-    cache.remember(new LoginName("joan"), ACCEPTED, PASSWORD);
+    cache.remember(new LoginName("joan"), MARIA, PASSWORD);
     assertThat(Files.readAllLines(file())).filteredOn(line -> line.contains("argon2")).hasSize(1);
   }
 
@@ -110,8 +107,7 @@ final class OfflineCacheTest {
   void letsNobodyBackInWhomItCouldNotForgetOnDisk() throws Exception {
     OfflineCache cache = withMaria();
     LoginName other = new LoginName("joan");
-    Verdict.Accepted joan =
-        new Verdict.Accepted(new Person("joan", "Joan", Role.VIEWER, Person.Means.LDAP), Set.of());
+    Person joan = new Person("joan", "Joan", Role.VIEWER, Person.Means.LDAP);
     cache.remember(other, joan, PASSWORD);
     Path obstacle = Files.createDirectories(folder.resolve("offline.new").resolve("in the way"));
 
@@ -128,7 +124,7 @@ final class OfflineCacheTest {
   void forgetsWhoIsRejectedByWhateverNameTheyCame() {
     OfflineCache cache = withMaria();
     LoginName mail = new LoginName("maria@example.org");
-    cache.remember(mail, ACCEPTED, PASSWORD);
+    cache.remember(mail, MARIA, PASSWORD);
     assertThat(cache.size()).isEqualTo(2);
 
     cache.forget(mail);
@@ -139,7 +135,7 @@ final class OfflineCacheTest {
   @Test
   void takesTheNewPasswordAndNoLongerTheOld() {
     OfflineCache cache = withMaria();
-    cache.remember(NAME, ACCEPTED, Secret.of("another one"));
+    cache.remember(NAME, MARIA, Secret.of("another one"));
 
     assertThat(cache.verify(NAME, PASSWORD)).isEmpty();
     assertThat(cache.verify(NAME, Secret.of("another one"))).isPresent();
@@ -150,11 +146,11 @@ final class OfflineCacheTest {
     OfflineCache cache = withMaria();
     String before = Files.readString(file());
     clock.advance(Duration.ofMinutes(59));
-    cache.remember(NAME, ACCEPTED, PASSWORD);
+    cache.remember(NAME, MARIA, PASSWORD);
     assertThat(Files.readString(file())).isEqualTo(before);
 
     clock.advance(Duration.ofMinutes(1));
-    cache.remember(NAME, ACCEPTED, PASSWORD);
+    cache.remember(NAME, MARIA, PASSWORD);
     assertThat(Files.readString(file())).isNotEqualTo(before);
     clock.advance(Duration.ofDays(7).minusSeconds(1));
     assertThat(open().verify(NAME, PASSWORD)).isPresent();
@@ -163,12 +159,9 @@ final class OfflineCacheTest {
   @Test
   void followsALowerRoleAtOnce() {
     OfflineCache cache = withMaria();
-    cache.remember(
-        NAME,
-        new Verdict.Accepted(new Person("maria", "", Role.VIEWER, Person.Means.LDAP), Set.of()),
-        PASSWORD);
+    cache.remember(NAME, new Person("maria", "", Role.VIEWER, Person.Means.LDAP), PASSWORD);
 
-    assertThat(open().verify(NAME, PASSWORD).orElseThrow().person().role()).isEqualTo(Role.VIEWER);
+    assertThat(open().verify(NAME, PASSWORD).orElseThrow().role()).isEqualTo(Role.VIEWER);
   }
 
   @Test
@@ -185,7 +178,7 @@ final class OfflineCacheTest {
     withMaria();
     OfflineCache off = open(Optional.of(config("dc=x", 0)), ROLES);
     assertThat(file()).doesNotExist();
-    off.remember(NAME, ACCEPTED, PASSWORD);
+    off.remember(NAME, MARIA, PASSWORD);
     assertThat(off.verify(NAME, PASSWORD)).isEmpty();
     assertThat(file()).doesNotExist();
 
@@ -201,7 +194,7 @@ final class OfflineCacheTest {
 
     OfflineCache cache = open();
     assertThat(cache.size()).isZero();
-    cache.remember(NAME, ACCEPTED, PASSWORD);
+    cache.remember(NAME, MARIA, PASSWORD);
     assertThat(open().size()).isEqualTo(1);
   }
 
@@ -210,7 +203,7 @@ final class OfflineCacheTest {
     OfflineCache cache = withMaria();
     // An interrupted thread does not get its turn at the hasher.
     Thread.currentThread().interrupt();
-    cache.remember(NAME, ACCEPTED, Secret.of("another one"));
+    cache.remember(NAME, MARIA, Secret.of("another one"));
     assertThat(Thread.interrupted()).isTrue();
 
     assertThat(cache.verify(NAME, PASSWORD)).isEmpty();
@@ -237,7 +230,7 @@ final class OfflineCacheTest {
             clock,
             new SecureRandom());
     opened.add(cache);
-    cache.remember(NAME, ACCEPTED, PASSWORD);
+    cache.remember(NAME, MARIA, PASSWORD);
 
     assertThat(cache.size()).isZero();
   }

@@ -11,7 +11,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -73,7 +72,7 @@ final class SessionsTest {
             id -> sessions.closeDevice(remembered()),
             id -> sessions.closeOthers(remembered()),
             id -> sessions.remembered().forEach(it -> sessions.forget("pau", it.device())),
-            id -> sessions.openAfter(Optional.of(id), MARIA, Set.of(), "10.1.2.3"));
+            id -> sessions.openAfter(Optional.of(id), MARIA, "10.1.2.3"));
     for (Consumer<Secret> ending : endings) {
       Secret id = remembered();
       clock.advance(Duration.ofDays(1));
@@ -153,20 +152,18 @@ final class SessionsTest {
     Opened first = sessions.open(MARIA, "10.1.2.3");
     clock.advance(Duration.ofMinutes(50));
 
-    Opened again = sessions.openAfter(Optional.of(first.id()), MARIA, Set.of(), "10.1.2.4");
+    Opened again = sessions.openAfter(Optional.of(first.id()), MARIA, "10.1.2.4");
     assertThat(again.id()).isEqualTo(first.id());
     assertThat(sessions.list()).singleElement().extracting("from").isEqualTo("10.1.2.4");
     clock.advance(Duration.ofMinutes(50));
     assertThat(sessions.isOpen(again.id())).isTrue();
 
-    Opened other =
-        sessions.openAfter(Optional.of(again.id()), person("joan"), Set.of(), "10.1.2.4");
+    Opened other = sessions.openAfter(Optional.of(again.id()), person("joan"), "10.1.2.4");
     assertThat(sessions.list()).singleElement().extracting("person.login").isEqualTo("joan");
     assertThat(other.id()).isNotEqualTo(again.id());
 
     Secret unknown = Secret.of("given by somebody else");
-    assertThat(sessions.openAfter(Optional.of(unknown), MARIA, Set.of(), "").id())
-        .isNotEqualTo(unknown);
+    assertThat(sessions.openAfter(Optional.of(unknown), MARIA, "").id()).isNotEqualTo(unknown);
   }
 
   @Test
@@ -194,17 +191,14 @@ final class SessionsTest {
   }
 
   @Test
-  void keepsTheGroupsOfPeopleAndReadsFilesThatHaveNone() throws IOException {
-    Set<String> groups = Set.of("cn=family,dc=example", "cn=a:b #c,dc=example");
-    Secret id = sessions.open(MARIA, groups, "10.1.2.3").id();
+  void readsFilesWithTheShorterLinesOfEarlierReleases() throws IOException {
+    Secret id = sessions.open(MARIA, "10.1.2.3").id();
     sessions.close();
-    String file = Files.readString(folder.resolve("sessions"));
+    Path file = folder.resolve("sessions");
+    Files.writeString(file, Files.readString(file).replace("::\n", "\n"));
     open();
-    assertThat(sessions.find(id).orElseThrow().units()).isEqualTo(groups);
 
-    Files.writeString(folder.resolve("sessions"), file.replaceAll("(?m)^([^#].*):[^:]*:$", "$1"));
-    open();
-    assertThat(sessions.find(id).orElseThrow().units()).isEmpty();
+    assertThat(sessions.find(id).map(Sessions.Session::person)).contains(MARIA);
   }
 
   @Test

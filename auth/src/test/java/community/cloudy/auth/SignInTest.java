@@ -62,7 +62,7 @@ final class SignInTest {
             login,
             users,
             rules,
-            Devices.open(folder.resolve("devices"), users, clock, random),
+            Devices.open(folder.resolve("devices"), clock, random),
             audit,
             clock,
             random);

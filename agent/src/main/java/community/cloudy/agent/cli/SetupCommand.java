@@ -112,6 +112,12 @@ final class SetupCommand implements Callable<Integer> {
   private Optional<String> ldapBase = Optional.empty();
 
   @Option(
+      names = "--ldap-family",
+      paramLabel = "DN|none",
+      description = "The LDAP group whose members get the family's apps (default: none).")
+  private Optional<String> ldapFamily = Optional.empty();
+
+  @Option(
       names = "--engine",
       paramLabel = "none|SOCKET",
       description =
@@ -317,6 +323,7 @@ final class SetupCommand implements Callable<Integer> {
         secret,
         servers,
         base,
+        family(ask, servers),
         engine(ask, around));
   }
 
@@ -357,6 +364,20 @@ final class SetupCommand implements Callable<Integer> {
             "Base DN of its users, such as dc=example",
             "",
             text -> SetupReadings.directoryBase(servers, text, shared));
+  }
+
+  private Optional<String> family(Questions ask, List<String> servers) {
+    if (servers.isEmpty() && ldapFamily.flatMap(SetupReadings::familyGroup).isPresent()) {
+      throw new CliException(Cloudy.WRONG_USE, "--ldap-family needs a directory. Add --ldap.");
+    }
+    return servers.isEmpty()
+        ? Optional.empty()
+        : ask.text(
+            "--ldap-family",
+            ldapFamily,
+            "Being in the directory gives no access to this box. DN of your family's group",
+            "none",
+            SetupReadings::familyGroup);
   }
 
   private Optional<Path> engine(Questions ask, Surroundings around) {

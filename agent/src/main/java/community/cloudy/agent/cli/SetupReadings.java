@@ -93,6 +93,13 @@ final class SetupReadings {
     return answer;
   }
 
+  /** Reads the LDAP group of the household; empty for {@code none}. */
+  static Optional<String> familyGroup(String text) {
+    return text.equalsIgnoreCase("none")
+        ? Optional.empty()
+        : Optional.of(tried("auth.roles.guest", List.of(text)).get(0));
+  }
+
   /** Reads where the engine's socket is; empty for {@code none}. */
   static Optional<Path> engine(String text) {
     if (text.equalsIgnoreCase("none")) {

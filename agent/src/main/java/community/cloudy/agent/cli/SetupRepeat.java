@@ -6,6 +6,7 @@ import community.cloudy.agent.config.GossipConfig;
 import community.cloudy.agent.invite.InviteCode;
 import community.cloudy.agent.setup.FirstConfig;
 import community.cloudy.agent.setup.Surroundings;
+import community.cloudy.auth.Role;
 import community.cloudy.auth.ldap.LdapConfig;
 import community.cloudy.auth.ldap.LdapUrl;
 import community.cloudy.services.spi.cli.Questions;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -51,6 +53,11 @@ record SetupRepeat(Path file, ParseResult given, Surroundings around) {
               .toList()
               .equals(ldap.map(LdapConfig::servers).orElse(List.of()));
       case "--ldap-base" -> ldap.map(it -> it.base().equals(value)).orElse(true);
+      case "--ldap-family" ->
+          SetupReadings.familyGroup(value)
+              .map(Set::of)
+              .orElse(Set.of())
+              .equals(now.auth().roles().groups().getOrDefault(Role.GUEST, Set.of()));
       case "--engine" -> SetupReadings.engine(value).equals(now.containers().engine());
       default -> true;
     };

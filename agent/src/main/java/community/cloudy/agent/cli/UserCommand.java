@@ -30,6 +30,7 @@ import picocli.CommandLine.Spec;
         "list|add|invite|link|passwd|profile|recovery-code|role|tenant|family|friend|lock|unlock|delays|remove|relink|reset-factors|require-factors")
 final class UserCommand implements Runnable {
   private static final String PATH = "/v1/users";
+  private static final String NO_ROLE = "none";
   private static final String ACCOUNTS = "/v1/accounts";
   private static final String INVITATIONS = "/v1/user-invitations";
 
@@ -73,13 +74,13 @@ final class UserCommand implements Runnable {
         cloudy.table(answer, "NAME", "ROLE", "STATE", "ORIGIN", "LOGS IN AS", "ID", "TENANT");
     for (JsonNode account : answer.path("accounts")) {
       String state =
-          Stream.of("removed", "locked", "excluded")
+          Stream.of("removed", "locked", "excluded", "waiting")
               .filter(it -> account.path(it).asBoolean())
               .findFirst()
               .orElse("active");
       table.add(
           account.path("name").asText(),
-          account.path("role").asText(),
+          roleOf(account),
           state,
           account.path("ldap").asBoolean() ? "ldap" : "local",
           account.path("logs_in_as").asText(),
@@ -234,11 +235,26 @@ final class UserCommand implements Runnable {
         : " " + title + " that still work: " + String.join(", ", names) + ".";
   }
 
-  @Command(name = "role", description = "Changes a local user's role and logs them out.")
+  @Command(
+      name = "role",
+      description =
+          "Changes a local user's role, or gives an LDAP user one whatever their groups are.")
   void role(
       @Parameters(paramLabel = "NAME", description = "The user's login.") String name,
-      @Parameters(paramLabel = "ROLE", description = "guest, tenant, viewer, operator or admin.")
+      @Parameters(
+              paramLabel = "ROLE",
+              description =
+                  "guest, tenant, viewer, operator or admin; none leaves an LDAP user to their groups.")
           String role) {
+    if (role.equals(NO_ROLE)) {
+      JsonNode account = cloudy.client().delete(path(name) + "/role");
+      boolean hasNone = account.path("removed").asBoolean() || roleOf(account).equals(NO_ROLE);
+      cloudy.print(
+          account,
+          login(account)
+              + (hasNone ? " has no role now." : " is " + roleOf(account) + " by their groups."));
+      return;
+    }
     JsonNode user = cloudy.client().put(path(name) + "/role", Json.object().put("role", role));
     cloudy.print(user, login(user) + " is " + user.path("role").asText() + " now.");
   }
@@ -273,7 +289,7 @@ final class UserCommand implements Runnable {
       if (!account.path("removed").asBoolean()) {
         table.add(
             login(account),
-            account.path("role").asText(),
+            roleOf(account),
             (account.path("family").asBoolean() ? "yes" : "no")
                 + (account.path("unconfirmed").asBoolean() ? ", unconfirmed" : ""));
       }
@@ -298,12 +314,17 @@ final class UserCommand implements Runnable {
       name = "relink",
       description = "Links an LDAP account to the same person's recreated entry.")
   void relink(
-      @Parameters(paramLabel = "NAME", description = "The old account's login.") String name) {
-    JsonNode account = cloudy.client().post(path(name) + "/relink", Json.object());
-    cloudy.print(
-        account,
-        "Whoever logs in as %s has the account %s now."
-            .formatted(account.path("logs_in_as").asText(), login(account)));
+      @Parameters(paramLabel = "NAME", arity = "0..1", description = "The old account's login.")
+          Optional<String> name,
+      @Option(
+              names = "--all",
+              description = "Does that for everybody, after the directory was rebuilt.")
+          boolean all,
+      @Option(
+              names = {"-y", "--yes"},
+              description = "Does not ask for confirmation.")
+          boolean yes) {
+    new UserRelink(cloudy).run(name, all, yes);
   }
 
   @Command(
@@ -329,7 +350,9 @@ final class UserCommand implements Runnable {
     table.print();
   }
 
-  @Command(name = "unlock", description = "Unlocks a user.")
+  @Command(
+      name = "unlock",
+      description = "Unlocks a user, or admits a waiting namesake as another person.")
   void unlock(@Parameters(paramLabel = "NAME", description = "The user's login.") String name) {
     lock(name, false, " may log in again.");
   }
@@ -389,6 +412,10 @@ final class UserCommand implements Runnable {
       }
     }
     return "";
+  }
+
+  private static String roleOf(JsonNode account) {
+    return account.path("no_role").asBoolean() ? NO_ROLE : account.path("role").asText();
   }
 
   private static String login(JsonNode user) {

@@ -128,10 +128,7 @@ final class AuthBinding {
   private static Roles roles(Section roles) {
     Map<Role, Set<String>> groups = new EnumMap<>(Role.class);
     for (Role role : Role.values()) {
-      // Naming guests or tenants would have no effect if everybody stayed a viewer.
-      boolean isForAll = role == Role.VIEWER && groups.values().stream().allMatch(Set::isEmpty);
-      List<String> fallback = isForAll ? List.of("*") : List.of();
-      groups.put(role, Set.copyOf(roles.list(role.word(), fallback, Roles::checked)));
+      groups.put(role, Set.copyOf(roles.list(role.word(), List.of(), Roles::checked)));
     }
     // Remembered offline logins are dropped when the roles differ from those of earlier releases.
     groups.remove(Role.GUEST, Set.of());

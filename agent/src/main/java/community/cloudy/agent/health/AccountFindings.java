@@ -15,7 +15,11 @@ import java.util.stream.Stream;
 /** What the doctor finds of people's accounts. */
 record AccountFindings(People people) {
   List<Finding> all(Instant now) {
-    return Stream.of(recovered(now), repeatedPasswords(), unconfirmedGuests())
+    return Stream.of(
+            recovered(now),
+            repeatedPasswords(),
+            unconfirmedGuests(),
+            naming(Diagnosis.NAMESAKES_WAITING, people.accounts().namesakes().waiting().stream()))
         .flatMap(List::stream)
         .toList();
   }

@@ -105,6 +105,10 @@ public enum Diagnosis {
       State.WARNING,
       Message.of("doctor-accounts-excluded", "logins"),
       Message.of("doctor-accounts-excluded-fix")),
+  NAMESAKES_WAITING(
+      State.FAILING,
+      Message.of("doctor-namesakes-waiting", "logins"),
+      Message.of("doctor-namesakes-waiting-fix")),
   FAMILY_UNCONFIRMED(
       State.WARNING,
       Message.of("doctor-family-unconfirmed", "logins"),

@@ -4,6 +4,7 @@ import community.cloudy.auth.Account;
 import community.cloudy.auth.AccountNames;
 import community.cloudy.auth.AuthException;
 import community.cloudy.auth.Factors;
+import community.cloudy.auth.Family;
 import community.cloudy.auth.LocalUsers;
 import community.cloudy.auth.Login;
 import community.cloudy.auth.LoginResult;
@@ -19,6 +20,7 @@ import community.cloudy.services.spi.AccountReference;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.People;
 import community.cloudy.services.spi.SelfService;
+import community.cloudy.services.spi.SiteDirectory;
 import community.cloudy.services.spi.carry.PortableAccounts;
 import community.cloudy.services.spi.settings.PersonName;
 import java.net.InetAddress;
@@ -37,6 +39,8 @@ import java.util.function.Function;
  */
 public record HostPeople(community.cloudy.agent.people.People people, Optional<LdapConfig> ldap)
     implements People, PortableAccounts {
+  private static final String FRIEND = "friend";
+
   /** Services know no search, so the entry is taken to lie right below the base. */
   @Override
   public Optional<Directory> directory() {
@@ -59,16 +63,21 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
 
   @Override
   public Login login(String name, String password, String from) {
-    return told(people.login().attempt(name, Secret.of(password), address(from)), this::known);
+    return told(people.login().identify(name, Secret.of(password), address(from)), this::known);
   }
 
   private Login known(LoginResult.Accepted accepted) {
     Person person = accepted.person();
+    Account account = names().owner(person.login()).orElseThrow();
+    Family family = people.accounts().family();
     return new Known(
         person.login(),
-        groups(person.role(), accepted.units()),
+        account.state() == Account.State.ACTIVE && family.hasRole(account)
+            ? groupsAtSites(account, person.role())
+            : account.directory().names(),
         person.means() == Person.Means.LDAP_OFFLINE,
-        names().owner(person.login()).map(Account::aliases).orElse(Set.of()));
+        account.aliases(),
+        account.origin() == Account.Origin.LDAP || family.includes(account));
   }
 
   private static Set<String> groups(Role role, Set<String> units) {
@@ -108,9 +117,9 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
   @Override
   public Optional<Visitor> device(String password) {
     return people
-        .devices()
-        .verify(Secret.of(password))
-        .flatMap(who -> visitor(who.person(), who.units(), Instant.EPOCH));
+        .accounts()
+        .device(Secret.of(password))
+        .flatMap(who -> visitor(who, Instant.EPOCH));
   }
 
   private Login entered(LoginResult result, String from, Optional<String> before) {
@@ -120,7 +129,7 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
             new Entered(
                 people
                     .sessions()
-                    .openAfter(before.map(Secret::of), accepted.person(), accepted.units(), from)
+                    .openAfter(before.map(Secret::of), accepted.person(), from)
                     .id()
                     .revealText()));
   }
@@ -149,11 +158,11 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
     return people
         .sessions()
         .findForApps(Secret.of(session))
-        .flatMap(found -> visitor(found.person(), found.units(), found.opened()));
+        .flatMap(found -> visitor(found.person(), found.opened()));
   }
 
   /** Returns somebody as rules see them; empty unless they have an active account. */
-  public Optional<Visitor> visitor(Person shown, Set<String> units, Instant since) {
+  public Optional<Visitor> visitor(Person shown, Instant since) {
     return people
         .accounts()
         .current(shown)
@@ -166,7 +175,7 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
                             new Visitor(
                                 person.login(),
                                 person.display(),
-                                groupsAtSites(account, person.role(), units),
+                                groupsAtSites(account, person.role()),
                                 since,
                                 id(account))));
   }
@@ -176,7 +185,8 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
    * role. A guest who is hosted has both words; higher roles include them. A friend has that word
    * in place of guest.
    */
-  private Set<String> groupsAtSites(Account account, Role shown, Set<String> units) {
+  private Set<String> groupsAtSites(Account account, Role shown) {
+    Set<String> units = account.directory().names();
     if (account.role() == Role.TENANT) {
       return groups(Role.TENANT, units);
     }
@@ -184,7 +194,7 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
       return groups(shown, units);
     }
     Set<String> groups = new HashSet<>(units);
-    groups.add(people.accounts().family().includes(account) ? Role.GUEST.word() : "friend");
+    groups.add(people.accounts().family().includes(account) ? Role.GUEST.word() : FRIEND);
     return people.accounts().isTenant(account) ? groups(Role.TENANT, groups) : groups;
   }
 
@@ -277,18 +287,24 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
   private List<Visitor> active(Account.Origin origin) {
     return people.accounts().list().stream()
         .filter(it -> it.origin() == origin)
-        .flatMap(it -> asVisitor(it, Set.of()).stream())
+        .flatMap(it -> asVisitor(it).stream())
         .toList();
   }
 
   /** Returns an account as rules would see it after a login; empty unless it is active. */
-  public Optional<Visitor> asVisitor(Account account, Set<String> units) {
+  public Optional<Visitor> asVisitor(Account account) {
     return Optional.of(account)
         .filter(it -> it.state() == Account.State.ACTIVE)
         .map(
-            it ->
-                new Visitor(
-                    it.login(), "", groupsAtSites(it, it.role(), units), Instant.EPOCH, id(it)));
+            it -> new Visitor(it.login(), "", groupsAtSites(it, it.role()), Instant.EPOCH, id(it)));
+  }
+
+  /** Tells whether a private site would admit an account that has no role. */
+  boolean isAdmittedAsFriend(Account account, SiteDirectory sites) {
+    Set<String> groups = new HashSet<>(account.directory().names());
+    groups.add(FRIEND);
+    Visitor who = new Visitor(account.login(), "", groups, Instant.EPOCH, id(account));
+    return !sites.publicSites().containsAll(sites.sitesOf(who));
   }
 
   @Override

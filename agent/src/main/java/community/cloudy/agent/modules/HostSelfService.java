@@ -13,7 +13,6 @@ import community.cloudy.services.spi.ServiceException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Lets a module's pages change their visitor's own account, with the API's audit entries. */
@@ -48,15 +47,10 @@ record HostSelfService(People people) implements SelfService {
         .sessions()
         .find(Secret.of(session))
         .flatMap(
-            it ->
-                people
-                    .accounts()
-                    .current(it.person())
-                    .map(who -> new Own(people, who, it.units(), from)));
+            it -> people.accounts().current(it.person()).map(who -> new Own(people, who, from)));
   }
 
-  private record Own(People people, Person who, Set<String> units, String from)
-      implements OwnAccount {
+  private record Own(People people, Person who, String from) implements OwnAccount {
     @Override
     public List<Device> devices() {
       return Stream.concat(
@@ -71,8 +65,7 @@ record HostSelfService(People people) implements SelfService {
 
     @Override
     public String addDevice(String name) {
-      Secret password =
-          people.devices().create(new LoginResult.Accepted(who, units), name, who.login());
+      Secret password = people.devices().create(who, name, who.login());
       audit("device.add", name);
       return password.revealText();
     }
@@ -115,7 +108,7 @@ record HostSelfService(People people) implements SelfService {
       people.accounts().passwd(who.login(), Secret.of(next));
       FirstAdmin.forget(people, who.login());
       audit("password.change", "");
-      return people.sessions().open(who, units, from).id().revealText();
+      return people.sessions().open(who, from).id().revealText();
     }
 
     private void audit(String action, String object) {

@@ -29,6 +29,7 @@ import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.ServiceInstance;
 import community.cloudy.services.spi.ServiceModule;
+import community.cloudy.services.spi.SiteDirectory;
 import community.cloudy.services.spi.Subject;
 import community.cloudy.services.spi.Tally;
 import community.cloudy.services.spi.carry.Apps;
@@ -206,7 +207,16 @@ public final class ModuleHost implements AutoCloseable {
             });
     people
         .accounts()
-        .reserve(new RuleNames(host::allSettings, containers, people.accounts().names())::contains);
+        .rules()
+        .readBy(
+            new RuleNames(host::allSettings, containers, people.accounts().names())::contains,
+            account ->
+                host.atWork(SiteDirectory.class)
+                    .filter(
+                        it ->
+                            new HostPeople(people, Optional.empty())
+                                .isAdmittedAsFriend(account, it))
+                    .isPresent());
     changes.onChange(host::follow);
     var unused = host.agreements.onChange(host.activity::changed);
     if (host.isNeeded()) {

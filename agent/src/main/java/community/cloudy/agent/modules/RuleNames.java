@@ -6,6 +6,7 @@ import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.auth.AccountNames;
 import community.cloudy.services.spi.AccountReference;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -21,12 +22,15 @@ record RuleNames(
     Optional<ContainerHost> containers,
     AccountNames names) {
   boolean contains(String login) {
-    String id = names.idOfName(login);
+    Set<String> ids =
+        names.owner(login).map(names::ids).orElseGet(() -> Set.of(names.idOfName(login)));
     return Stream.concat(ofModules(), ofStacks())
         .anyMatch(
             name ->
                 name.equals(login)
-                    || AccountReference.parse(name).filter(it -> it.id().equals(id)).isPresent());
+                    || AccountReference.parse(name)
+                        .filter(it -> ids.contains(it.id()))
+                        .isPresent());
   }
 
   private Stream<String> ofModules() {

@@ -144,6 +144,7 @@ public record FirstSetup(String node, People people, StateFolder state, ConfigFi
             Optional.of(config.keyFile()).filter(file -> encrypted),
             welcome.ldap(),
             welcome.ldapBase(),
+            Optional.empty(),
             Optional.of(ENGINE).filter(Files::isWritable));
     config.write(answers.yaml(welcome.shared()) + doors(form, name.node()));
     try {

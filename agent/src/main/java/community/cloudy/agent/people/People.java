@@ -199,7 +199,7 @@ public record People(
             folder.resolve("factor-rules"),
             new Factors(folder.resolve("factors"), clock, running, random),
             clock);
-    Devices devices = Devices.open(folder.resolve("devices"), users, clock, random);
+    Devices devices = Devices.open(folder.resolve("devices"), clock, random);
     return new People(
         folder,
         users,

@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param keyFile with the gossip key
  * @param ldap servers of the community's directory; none for no directory
  * @param ldapBase below which its people are
+ * @param ldapFamily the group whose members are of the household
  * @param engine the socket of the container engine; empty for no containers
  */
 public record Answers(
@@ -32,6 +33,7 @@ public record Answers(
     Optional<Path> keyFile,
     List<String> ldap,
     String ldapBase,
+    Optional<String> ldapFamily,
     Optional<Path> engine) {
   /** Copies the lists. */
   public Answers {
@@ -131,8 +133,11 @@ public record Answers(
           ldap:
             servers: %s
             base: %s
+          # Being in the directory gives no role here. Name groups, or people with cloudy user role.
+          roles:
+            guest: %s
         """
-            .formatted(quoted(ldap), quoted(ldapBase) + more);
+            .formatted(quoted(ldap), quoted(ldapBase) + more, quoted(ldapFamily.stream().toList()));
   }
 
   private static String quoted(List<String> texts) {

@@ -7,11 +7,13 @@ import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.agent.invite.SharedSettings;
 import community.cloudy.agent.setup.Answers;
 import community.cloudy.agent.setup.FirstConfig;
+import community.cloudy.auth.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,6 +59,7 @@ final class SetupCommandTest {
 
         ldaps://ldap.example.org
         dc=example,dc=org
+        cn=Puig family,dc=example,dc=org
         """);
 
     assertThat(setup()).as(shell.err()).isZero();
@@ -69,6 +72,9 @@ final class SetupCommandTest {
     assertThat(config.gossip().keys()).isEmpty();
     assertThat(config.discovery().mdns()).isFalse();
     assertThat(config.auth().ldap()).isPresent();
+    assertThat(config.auth().roles().groups())
+        .containsEntry(Role.GUEST, Set.of("cn=Puig family,dc=example,dc=org"))
+        .containsEntry(Role.VIEWER, Set.of());
     assertThat(config.containers().engine()).isEmpty();
     assertThat(shell.out())
         .contains("Gossip key: a file, new or none [none]: ", "Written: " + file);
@@ -278,6 +284,7 @@ final class SetupCommandTest {
                     Optional.of(config.keyFile()),
                     List.of(),
                     "",
+                    Optional.empty(),
                     Optional.empty())
                 .yaml(SharedSettings.NONE)
             + "\napi:\n  listen: 127.0.0.1:7001\n");

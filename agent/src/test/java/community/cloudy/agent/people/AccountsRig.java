@@ -50,7 +50,7 @@ final class AccountsRig implements AutoCloseable {
 
   Visitor visitor(String typed) {
     LoginResult.Accepted who = (LoginResult.Accepted) logIn(typed);
-    return door.visitor(who.person(), who.units(), Instant.EPOCH).orElseThrow();
+    return door.visitor(who.person(), Instant.EPOCH).orElseThrow();
   }
 
   Secret invitation() {
@@ -74,10 +74,10 @@ final class AccountsRig implements AutoCloseable {
     Person person = who.person();
     return new Held(
         person,
-        people.sessions().open(person, who.units(), "test").id(),
+        people.sessions().open(person, "test").id(),
         people.tokens().create(person, "script", person.role(), Optional.empty()),
         people.tokens().create(person, "cli-0123abcd", person.role(), Optional.empty()),
-        people.devices().create(who, "phone", ""),
+        people.devices().create(person, "phone", ""),
         people.invites().create(Role.GUEST, Optional.empty(), person.login()).invite().id());
   }
 

@@ -9,7 +9,6 @@ import com.unboundid.ldif.LDIFReader;
 import community.cloudy.agent.config.AuthConfig;
 import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.auth.LoginResult;
-import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
 import community.cloudy.auth.ldap.LdapStep;
 import java.io.IOException;
@@ -79,12 +78,14 @@ final class DirectoriesTest {
             .allMatch(LdapStep::ok)
             .anyMatch(step -> step.kind() == LdapStep.Kind.ROLE);
       }
-      assertThat(people.login().attempt("ana", PASSWORD, Optional.empty()))
-          .isInstanceOfSatisfying(
-              LoginResult.Accepted.class,
-              in ->
-                  assertThat(in.person().role())
-                      .isEqualTo(section.group(2).contains("admin:") ? Role.ADMIN : Role.VIEWER));
+      assertThat(people.login().identify("ana", PASSWORD, Optional.empty()))
+          .isInstanceOf(LoginResult.Accepted.class);
+      assertThat(
+              people.login().attempt("ana", PASSWORD, Optional.empty())
+                      instanceof LoginResult.Accepted in
+                  ? in.person().role().word()
+                  : "none")
+          .isEqualTo(section.group(2).contains("admin:") ? "admin" : "none");
       assertThat(people.login().attempt("ana", Secret.of("wrong"), Optional.empty()))
           .isInstanceOf(LoginResult.Rejected.class);
     } finally {

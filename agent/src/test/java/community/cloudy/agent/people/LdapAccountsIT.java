@@ -179,14 +179,17 @@ final class LdapAccountsIT {
   }
 
   @Test
-  void aSpareServerWithOtherUuidsEndsNothing() throws Exception {
+  void aSpareServerWithOtherUuidsDeletesNoTokenOrDevicePassword() throws Exception {
     try (Slapd spare = Slapd.start(Files.createDirectory(folder.resolve("spare")));
         AccountsRig both = open("barn", "", slapd, spare)) {
       AccountsRig.Held maria = both.equip("maria");
       both.accounts.recheck();
       slapd.kill();
       both.accounts.recheck();
-      assertThat(both.working(maria)).hasSize(5);
+      assertThat(both.working(maria)).isEmpty();
+      slapd.start("ldap");
+      both.accounts.recheck();
+      assertThat(both.working(maria)).containsExactly("token", "cli", "device");
     }
   }
 
@@ -214,12 +217,13 @@ final class LdapAccountsIT {
   void aRenamedEntryKeepsItsAccountAndTheNextWithItsNameGetsAnother(String match) throws Exception {
     restart(match);
     AccountsRig.Held maria = node.equip("maria");
+    add("cn=ops," + BASE, "member", "uid=mia," + BASE);
     root.modifyDN(MARIA, "uid=mia", true);
     addAnotherMaria();
-
     node.accounts.recheck();
 
-    assertThat(node.working(maria)).hasSize(5);
+    // Without ppolicy, any change of the entry may be a new password.
+    assertThat(node.working(maria)).containsExactly("token", "device", "invitation");
     assertThat(node.visitor("maria").login()).isEqualTo("maria-2");
     assertThat(node.visitor("mia").login()).isEqualTo("maria");
     root.delete("uid=mia," + BASE);
@@ -237,7 +241,7 @@ final class LdapAccountsIT {
     assertThat(stranger.isNamedBy(stored)).isFalse();
     assertThat(node.door.reference("maria")).isEqualTo("maria-2");
 
-    node.accounts.relink("maria");
+    node.accounts.namesakes().relink("maria");
     restart("");
     assertThat(node.visitor("maria").login()).isEqualTo(stored);
     assertThat(node.visitor("maria").account().id()).isEqualTo(stranger.account().id());
@@ -300,7 +304,7 @@ final class LdapAccountsIT {
                 login ->
                     node.equip(
                         new LoginResult.Accepted(
-                            new Person(login, login, Role.ADMIN, Person.Means.LDAP), Set.of())))
+                            new Person(login, login, Role.ADMIN, Person.Means.LDAP))))
             .toList();
     node.people
         .audit()

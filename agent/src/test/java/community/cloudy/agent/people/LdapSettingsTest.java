@@ -1,6 +1,7 @@
 package community.cloudy.agent.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.unboundid.ldap.listener.InMemoryDirectoryServer;
 import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
@@ -13,12 +14,17 @@ import community.cloudy.auth.Secret;
 import community.cloudy.auth.ldap.LdapConfig;
 import community.cloudy.auth.ldap.Lockouts;
 import community.cloudy.auth.ldap.Roles;
+import community.cloudy.services.spi.People.Known;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,7 +78,11 @@ final class LdapSettingsTest {
 
   private String settings(String more, String roles) {
     return "ldap: {servers: ['ldap://127.0.0.1:%d'], allow_plain: true, base: o=valley, bind_dn: cn=node, bind_password_file: %s%s}, roles: {%s}"
-        .formatted(ldap.getListenPort(), folder.resolve("password"), more, roles);
+        .formatted(
+            ldap.getListenPort(),
+            folder.resolve("password"),
+            more,
+            roles.isEmpty() ? "viewer: ['*']" : roles);
   }
 
   private void restart(String settings) throws Exception {
@@ -137,20 +147,22 @@ final class LdapSettingsTest {
 
     assertThat(node.visitor("joan").login()).isEqualTo("joan-2");
     assertThat(held).flatMap(node::working).isEmpty();
+    node.accounts.remove("joan");
     assertThat(node.people.devices().list()).isEmpty();
+    assertThat(node.visitor("joan").login()).isEqualTo("joan-2");
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aRoleThatASettingLoweredComesBackWithAllItHeld(boolean seesGroups) throws Exception {
     String without = seesGroups ? "^$" : ", bind_dn[^}]*";
-    String right = settings("", "admin: " + FRIENDS).replaceAll(without, "");
+    String right = settings("", "viewer: ['*'], admin: " + FRIENDS).replaceAll(without, "");
     restart(right);
     Secret token = node.equip("maria").token();
     String issued =
         node.people
             .devices()
-            .create((LoginResult.Accepted) node.logIn("joan"), "tv", "maria")
+            .create(((LoginResult.Accepted) node.logIn("joan")).person(), "tv", "maria")
             .revealText();
 
     restart(settings("", "").replaceAll(without, ""));
@@ -176,7 +188,7 @@ final class LdapSettingsTest {
     assertThat(node.working(maria)).contains("session");
 
     restart(anonymous.formatted("['cn=board,o=valley']"));
-    assertThat(node.byToken(maria.token()).map(Person::role)).contains(Role.GUEST);
+    assertThat(node.byToken(maria.token()).map(Person::role)).contains(Role.VIEWER);
     assertThat(node.working(maria)).doesNotContain("session");
     assertThat(node.working(joan)).contains("session");
   }
@@ -236,13 +248,66 @@ final class LdapSettingsTest {
   }
 
   @Test
-  void theGroupsOfTheLastLoginAreKnownWithoutASessionOrTheDirectory() throws Exception {
-    restart(settings("", "guest: ['*']"));
-    node.logIn("maria");
+  void theGroupsThatTheLastReleaseKeptWithADevicePasswordCountDuringAnOutageForNinetyDays()
+      throws Exception {
+    String settings = settings("", "");
+    Secret device = node.equip("maria").device();
+    node.close();
     ldap.shutDown(true);
+    rewrite("accounts", "(?m)^(maria(:[^:]*){9}):.*$", "$1");
+    rewrite("offline", "(?m)^maria.*$", "");
+    rewrite(
+        "devices",
+        "(?m)^maria:phone:::ldap:(\\w+):::",
+        "maria:phone:Maria:viewer:ldap:$1::$1:cn=friends,o=valley");
 
-    assertThat(node.accounts.lastGroups()).containsOnlyKeys("maria");
-    assertThat(node.accounts.lastGroups().get("maria")).contains("cn=friends,o=valley");
+    restart(settings);
+    assertThat(node.door.device(device.revealText()).orElseThrow().groups())
+        .containsOnly("viewer", "cn=friends,o=valley");
+    restart(settings);
+    assertThat(node.door.device(device.revealText()).orElseThrow().groups())
+        .contains("cn=friends,o=valley");
+
+    node.close();
+    node = new AccountsRig(folder, settings, () -> Instant.now().plus(Duration.ofDays(90)));
+    assertThat(node.door.device(device.revealText())).isEmpty();
+  }
+
+  private void rewrite(String name, String pattern, String replacement) throws IOException {
+    Path file = folder.resolve("auth").resolve(name);
+    String before = Files.readString(file);
+    assertThat(before).containsPattern(pattern);
+    Files.writeString(file, before.replaceAll(pattern, replacement));
+  }
+
+  @Test
+  void withoutRolesTheDirectoryHasOnlyTheWebProxyAndWhomARuleNamesStaysAFriend() throws Exception {
+    AccountsRig.Held joan = node.equip("joan");
+    AccountsRig.Held maria = node.equip("maria");
+
+    restart(settings("", "admin: []"));
+    node.accounts.rules().readBy(any -> false, it -> it.login().equals("maria"));
+    node.accounts.recheck();
+
+    assertThat(node.working(joan)).isEmpty();
+    assertThat(node.logIn("joan")).isInstanceOf(LoginResult.Rejected.class);
+    assertThat(node.door.login("joan", AccountsRig.PASSWORD.revealText(), ""))
+        .isEqualTo(new Known("joan", Set.of("o=valley"), false));
+    assertThat(node.byToken(maria.token()).map(Person::role)).contains(Role.GUEST);
+    assertThat(node.door.device(maria.device().revealText()).orElseThrow().groups())
+        .containsOnly("friend", "o=valley", "cn=friends,o=valley");
+  }
+
+  @Test
+  void aMemberWithoutARoleCanBeMadeAFriendOrFamilyButNotLowerThanTheirGroups() throws Exception {
+    restart(settings("", "operator: " + FRIENDS));
+
+    node.accounts.setFriend("joan", true);
+    assertThat(node.visitor("joan").groups()).containsOnly("friend", "o=valley");
+    node.accounts.setFriend("joan", false);
+    assertThat(node.visitor("joan").groups()).containsOnly("guest", "o=valley");
+    assertThatThrownBy(() -> node.accounts.setRole("maria", Role.GUEST))
+        .hasMessageContaining("give the role operator");
   }
 
   @Test

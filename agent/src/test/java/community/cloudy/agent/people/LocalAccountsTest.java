@@ -189,7 +189,9 @@ final class LocalAccountsTest {
   @Test
   void aLockEndsWhatWasIssuedAndSuspendsWhatIsHeld() {
     Secret forAnna =
-        node.people.devices().create((LoginResult.Accepted) node.logIn("anna"), "tv", "maria");
+        node.people
+            .devices()
+            .create(((LoginResult.Accepted) node.logIn("anna")).person(), "tv", "maria");
     List<String> withdrawn = new ArrayList<>();
     node.accounts.noteIssued("maria", () -> withdrawn.add("node invitation"));
 

@@ -75,7 +75,7 @@ final class StoredFiles {
     REWRITES.put(AUTH + "users", it -> Internal.of(users(it)).call("save"));
     REWRITES.put(AUTH + "accounts", StoredFiles::accounts);
     REWRITES.put(AUTH + "tokens", it -> entries(Tokens.open(it, THEN, RANDOM)));
-    REWRITES.put(AUTH + "devices", it -> entries(Devices.open(it, users(it), THEN, RANDOM)));
+    REWRITES.put(AUTH + "devices", it -> entries(Devices.open(it, THEN, RANDOM)));
     REWRITES.put(AUTH + "invites", it -> entries(Invites.open(it, users(it), THEN, RANDOM)));
     REWRITES.put(AUTH + "factors", it -> entries(new Factors(it, THEN, THEN, RANDOM)));
     REWRITES.put(AUTH + "backup-codes", StoredFiles::backupCodes);

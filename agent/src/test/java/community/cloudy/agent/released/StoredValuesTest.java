@@ -36,7 +36,10 @@ final class StoredValuesTest {
           // LegacyMarkers moves them into the stack's record.
           ".*/stack.json /(halted = false|intended = 0)",
           // A manifest is written in the newest format.
-          ".*json (/manifest)?/format = [12]");
+          ".*json (/manifest)?/format = [12]",
+          // A device password's name, role and last login are now its account's; see
+          // LdapSettingsTest.
+          ".*/devices \\w+[237] = .*");
 
   private static final FileTime NEVER = FileTime.fromMillis(0);
 

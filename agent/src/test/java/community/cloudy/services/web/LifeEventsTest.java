@@ -154,7 +154,7 @@ final class LifeEventsTest {
 
   private AccessNode node(String name, InMemoryDirectoryServer ldap) throws IOException {
     String yaml =
-        "auth: {ldap: {servers: ['ldap://127.0.0.1:%d'], base: o=valley, allow_plain: true}}";
+        "auth: {ldap: {servers: ['ldap://127.0.0.1:%d'], base: o=valley, allow_plain: true}, roles: {viewer: ['*']}}";
     Path file =
         Files.writeString(folder.resolve("cloudy.yaml"), yaml.formatted(ldap.getListenPort()));
     return new AccessNode(
@@ -166,7 +166,7 @@ final class LifeEventsTest {
         (LoginResult.Accepted)
             node.accounts.login().attempt(name, Secret.of(PASSWORD), Optional.empty());
     return new Human(
-        number, name, node.accounts.devices().create(accepted, "phone", "").revealText());
+        number, name, node.accounts.devices().create(accepted.person(), "phone", "").revealText());
   }
 
   private <T> T pick(Collection<T> all) {

@@ -161,7 +161,11 @@ public final class Directory implements UserDirectory, AutoCloseable {
   public Optional<Presence> find(LoginName name) {
     return search(
         lease ->
-            authenticator.lookup().find(lease, name).<Presence>map(it -> it).orElse(Missing.GONE));
+            authenticator
+                .lookup()
+                .find(lease, name)
+                .<Presence>map(Present::new)
+                .orElse(Missing.GONE));
   }
 
   @Override
@@ -192,8 +196,13 @@ public final class Directory implements UserDirectory, AutoCloseable {
   }
 
   @Override
-  public Optional<Role> everybodysRole() {
-    return authenticator.roles().highest(List.of());
+  public Optional<Role> role(Set<String> groups, Optional<Role> granted) {
+    return authenticator.roles().highest(DnParser.parseAll(groups), granted);
+  }
+
+  @Override
+  public boolean givesTenancy(Set<String> groups) {
+    return authenticator.roles().gives(Role.TENANT, DnParser.parseAll(groups));
   }
 
   @Override

@@ -6,23 +6,20 @@ import com.unboundid.ldap.sdk.LDAPResult;
 import com.unboundid.ldap.sdk.RDN;
 import com.unboundid.ldap.sdk.ResultCode;
 import com.unboundid.ldap.sdk.SearchResultEntry;
+import community.cloudy.auth.DirectoryState;
 import community.cloudy.auth.LdapEntry;
 import community.cloudy.auth.LoginName;
-import community.cloudy.auth.Person;
 import community.cloudy.auth.Refusal;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
-import community.cloudy.auth.UserDirectory;
 import community.cloudy.auth.Verdict;
 import community.cloudy.auth.ldap.LdapStep.Kind;
 import community.cloudy.base.Message;
 import java.time.InstantSource;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +27,6 @@ import org.slf4j.LoggerFactory;
 /** Finds people in a directory, checks their passwords and gives them roles. Thread-safe. */
 final class EntryAuthenticator {
   private static final Logger log = LoggerFactory.getLogger(EntryAuthenticator.class);
-  private static final int MAX_UNITS = 1000;
   private static final Set<ResultCode> REJECTIONS =
       Set.of(
           ResultCode.INVALID_CREDENTIALS,
@@ -45,16 +41,18 @@ final class EntryAuthenticator {
   private final Roles roles;
   private final GroupSearch groups;
   private final InstantSource clock;
+  private final EntryLookup lookup;
 
   EntryAuthenticator(LdapConfig config, Roles roles, InstantSource clock) {
     this.clock = clock;
     this.config = config;
     this.roles = roles;
     this.groups = new GroupSearch(config.groupBase().orElse(config.base()));
+    lookup = new EntryLookup(config, this);
   }
 
   EntryLookup lookup() {
-    return new EntryLookup(config, this);
+    return lookup;
   }
 
   /**
@@ -147,20 +145,51 @@ final class EntryAuthenticator {
       throws LDAPException {
     if (isDisabled(entry)) {
       Refusal why = Refusal.DISABLED;
-      steps.begin(Kind.ROLE);
+      steps.begin(Kind.PASSWORD);
       steps.failed(new Diagnosis(Message.uncoded(why.reason()), Message.uncoded(why.remedy())));
       return new Verdict.Refused(why.reason(), Optional.of(why));
     }
-    Verdict verdict = rank(lease, found(entry.getParsedDN(), entry, name), password, steps);
-    if (!(verdict instanceof Verdict.Accepted accepted)) {
-      return verdict;
+    return rank(
+        lease, found(entry.getParsedDN(), entry, name), Optional.of(entry), name, password, steps);
+  }
+
+  /** Without a searching account, notes which groups a recheck will not see. */
+  private LdapEntry afterLogin(
+      Lease lease,
+      Found person,
+      Optional<SearchResultEntry> read,
+      LoginName name,
+      Set<String> groups)
+      throws LDAPException {
+    if (read.isEmpty()) {
+      DirectoryState state =
+          new DirectoryState(
+              EntryLookup.parentOf(person.dn()),
+              groups,
+              groups,
+              PasswordStamps.NONE,
+              Optional.empty());
+      return new LdapEntry(
+          person.login(),
+          name.text(),
+          Set.of(person.login()),
+          Set.of(),
+          false,
+          person.display(),
+          "",
+          state);
     }
-    boolean visible = lookup().searchesAtLogin() || lookup().isVisible(lease, entry.getParsedDN());
-    return new Verdict.Accepted(
-        accepted.person(),
-        accepted.units(),
-        lookup().identify(lease, entry, accepted.person().login(), name, visible),
-        accepted.tenant());
+    SearchResultEntry entry = read.get();
+    if (lookup.seesGroups()) {
+      return lookup.identify(lease, entry, person, name, true, lookup.state(lease, entry, groups));
+    }
+    Optional<SearchResultEntry> anonymous = lookup.withoutPassword(lease, entry);
+    DirectoryState searched =
+        anonymous.isPresent()
+            ? lookup.searched(lease, anonymous.get(), found(person.dn(), anonymous.get(), name))
+            : lookup.state(lease, entry, Set.of());
+    return lookup.identify(
+        lease, entry, person, name, anonymous.isPresent(), searched.withHidden(groups));
   }
 
   private Verdict judgeDirectly(
@@ -192,6 +221,8 @@ final class EntryAuthenticator {
             List.of(),
             Optional.empty(),
             Optional.empty()),
+        Optional.empty(),
+        name,
         password,
         steps);
   }
@@ -266,12 +297,18 @@ final class EntryAuthenticator {
     }
   }
 
-  private Verdict rank(Lease lease, Found person, Optional<Secret> password, Steps steps)
+  private Verdict rank(
+      Lease lease,
+      Found person,
+      Optional<SearchResultEntry> entry,
+      LoginName name,
+      Optional<Secret> password,
+      Steps steps)
       throws LDAPException {
     steps.begin(Kind.GROUPS);
     GroupSearch.Membership membership;
     try {
-      membership = membership(lease, person);
+      membership = groups(lease, person, true);
     } catch (LDAPException e) {
       if (Diagnosis.isUnreachable(e) || !isBlind(password)) {
         throw e;
@@ -281,34 +318,30 @@ final class EntryAuthenticator {
     steps.ok(membership.describe());
     steps.begin(Kind.ROLE);
     Optional<Role> role = roles.highest(membership.groups());
-    if (role.isEmpty() && isBlind(password)) {
-      return unknown(
-          steps,
-          "no visible group has a role; more groups may be visible with the user's password");
+    boolean mayBeHigher =
+        isBlind(password) && roles.needGroups() && !role.equals(Optional.of(Role.ADMIN));
+    LdapEntry identified = afterLogin(lease, person, entry, name, membership.names());
+    String more = mayBeHigher ? "; more groups may be visible with the user's password" : "";
+    if (role.isPresent() || mayBeHigher) {
+      steps.ok(role.map(Role::word).orElse("no visible group has a role") + more);
+    } else if (roles.groups().values().stream().allMatch(Set::isEmpty)) {
+      steps.ok("none, which is enough for the web proxy; cloudy user role gives one");
+    } else {
+      steps.failed(new Diagnosis(Message.of("ldap-no-role"), Message.of("ldap-give-role")));
     }
-    if (role.isEmpty()) {
-      return refused(steps, Message.of("ldap-no-role"), Message.of("ldap-give-role"));
-    }
-    boolean mayBeHigher = isBlind(password) && roles.needGroups() && role.get() != Role.ADMIN;
-    steps.ok(
-        role.get().word()
-            + (mayBeHigher ? "; more groups may be visible with the user's password" : ""));
-    return new Verdict.Accepted(
-        new Person(person.login(), person.display(), role.get(), Person.Means.LDAP),
-        units(person, membership),
-        LdapEntry.named(person.login()),
-        roles.gives(Role.TENANT, membership.groups()));
+    return new Verdict.Accepted(identified, role);
   }
 
   /**
    * Finds the groups, also where no role needs them, for services have rules for groups. Where no
-   * role does, a directory that does not let them be searched keeps nobody out.
+   * role does, or the search need not see all, a directory that refuses it keeps nobody out.
    */
-  private GroupSearch.Membership membership(Lease lease, Found person) throws LDAPException {
+  GroupSearch.Membership groups(Lease lease, Found person, boolean mustSeeAll)
+      throws LDAPException {
     try {
       return groups.of(lease, person);
     } catch (LDAPException e) {
-      if (roles.needGroups() || Diagnosis.isUnreachable(e)) {
+      if ((mustSeeAll && roles.needGroups()) || Diagnosis.isUnreachable(e)) {
         throw e;
       }
       log.debug(
@@ -317,18 +350,6 @@ final class EntryAuthenticator {
           Diagnosis.of(Kind.GROUPS, e).reason());
       return GroupSearch.namedBy(person);
     }
-  }
-
-  private static Set<String> units(Found person, GroupSearch.Membership membership) {
-    Stream<String> groups = membership.groups().stream().map(DN::toString);
-    Stream<String> parent = Stream.ofNullable(person.dn().getParent()).map(DN::toString);
-    return Stream.concat(parent, groups).limit(MAX_UNITS).collect(Collectors.toUnmodifiableSet());
-  }
-
-  UserDirectory.Present withRights(Lease lease, Found person, LdapEntry entry)
-      throws LDAPException {
-    Collection<DN> in = roles.needGroups() ? groups.of(lease, person).groups() : Set.of();
-    return new UserDirectory.Present(entry, roles.highest(in), roles.gives(Role.TENANT, in));
   }
 
   Roles roles() {
@@ -347,7 +368,11 @@ final class EntryAuthenticator {
                 "objectSid",
                 "primaryGroupID",
                 "mail"),
-            Stream.concat(EntryLookup.UUID_ATTRIBUTES.stream(), DisabledEntry.ATTRIBUTES.stream()))
+            Stream.of(
+                    EntryLookup.UUID_ATTRIBUTES,
+                    DisabledEntry.ATTRIBUTES,
+                    PasswordStamps.ATTRIBUTES)
+                .flatMap(List::stream))
         .toArray(String[]::new);
   }
 

@@ -5,8 +5,10 @@ import com.unboundid.ldap.sdk.Filter;
 import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.SearchResultEntry;
 import community.cloudy.auth.Account;
+import community.cloudy.auth.DirectoryState;
 import community.cloudy.auth.LdapEntry;
 import community.cloudy.auth.LoginName;
+import community.cloudy.auth.UserDirectory;
 import community.cloudy.auth.UserDirectory.Missing;
 import community.cloudy.auth.UserDirectory.Presence;
 import community.cloudy.auth.UserDirectory.Present;
@@ -14,6 +16,7 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -27,6 +30,7 @@ final class EntryLookup {
 
   private final LdapConfig config;
   private final EntryAuthenticator authenticator;
+  private final PasswordStamps stamps = new PasswordStamps();
 
   EntryLookup(LdapConfig config, EntryAuthenticator authenticator) {
     this.config = config;
@@ -42,20 +46,20 @@ final class EntryLookup {
   }
 
   /** Returns the one entry that {@code name} logs in to. */
-  Optional<Present> find(Lease lease, LoginName name) throws LDAPException {
+  Optional<LdapEntry> find(Lease lease, LoginName name) throws LDAPException {
     List<SearchResultEntry> found = search(lease, name);
     if (found.size() != 1) {
       return Optional.empty();
     }
-    return Optional.of(present(lease, found.get(0), name));
+    return Optional.of(read(lease, found.get(0), name));
   }
 
   /** Looks for an account's entry, under a new name if it was renamed. */
   Presence recheck(Lease lease, Account account) throws LDAPException {
     Presence usual = recheck(lease, account, new LoginName(account.typed()));
-    if (usual != Missing.GONE) {
+    if (usual instanceof Present || usual == Missing.UNKNOWN) {
       return usual;
-    } else if (!searchesAtLogin() && !account.visible()) {
+    } else if (usual == Missing.GONE && !searchesAtLogin() && !account.visible()) {
       // A server answers "no such entry" for what it hides, too.
       return Missing.UNKNOWN;
     }
@@ -66,12 +70,12 @@ final class EntryLookup {
       }
       for (LoginName name : logins(entry)) {
         Presence renamed = recheck(lease, account, name);
-        if (renamed != Missing.GONE) {
+        if (renamed instanceof Present || renamed == Missing.UNKNOWN) {
           return renamed;
         }
       }
     }
-    return Missing.GONE;
+    return usual;
   }
 
   private Presence recheck(Lease lease, Account account, LoginName name) throws LDAPException {
@@ -79,10 +83,11 @@ final class EntryLookup {
     if (found.size() != 1) {
       return found.isEmpty() ? Missing.GONE : Missing.UNKNOWN;
     }
-    Present present = present(lease, found.get(0), name);
-    return present.entry().belongsTo(account) && !authenticator.isDisabled(found.get(0))
-        ? present
-        : Missing.GONE;
+    if (authenticator.isDisabled(found.get(0))) {
+      return Missing.GONE;
+    }
+    LdapEntry entry = read(lease, found.get(0), name);
+    return entry.belongsTo(account) ? new Present(entry) : new UserDirectory.Replaced(entry);
   }
 
   private Filter identifying(Account account) throws LDAPException {
@@ -91,13 +96,30 @@ final class EntryLookup {
         : Filter.create("(|" + String.join("", account.uuids()) + ")");
   }
 
-  private Present present(Lease lease, SearchResultEntry entry, LoginName name)
+  private LdapEntry read(Lease lease, SearchResultEntry entry, LoginName name)
       throws LDAPException {
     EntryAuthenticator.Found person = authenticator.found(entry.getParsedDN(), entry, name);
-    LdapEntry identified = identify(lease, entry, person.login(), name, true);
-    return seesGroups()
-        ? authenticator.withRights(lease, person, identified)
-        : new Present(identified, Optional.empty(), false);
+    return identify(lease, entry, person, name, true, searched(lease, entry, person));
+  }
+
+  /** Returns what the searching account, or nobody, sees of an entry. */
+  DirectoryState searched(Lease lease, SearchResultEntry entry, EntryAuthenticator.Found person)
+      throws LDAPException {
+    return state(lease, entry, authenticator.groups(lease, person, seesGroups()).names());
+  }
+
+  DirectoryState state(Lease lease, SearchResultEntry entry, Set<String> groups)
+      throws LDAPException {
+    return new DirectoryState(
+        parentOf(entry.getParsedDN()),
+        groups,
+        Set.of(),
+        stamps.of(lease, entry),
+        DisabledEntry.expiry(entry));
+  }
+
+  static String parentOf(DN dn) {
+    return Objects.requireNonNullElse(dn.getParentString(), "");
   }
 
   /**
@@ -105,8 +127,14 @@ final class EntryLookup {
    * often edit their own entry and could add somebody else's name.
    */
   LdapEntry identify(
-      Lease lease, SearchResultEntry entry, String login, LoginName typed, boolean visible)
+      Lease lease,
+      SearchResultEntry entry,
+      EntryAuthenticator.Found person,
+      LoginName typed,
+      boolean visible,
+      DirectoryState state)
       throws LDAPException {
+    String login = person.login();
     Set<String> logins = new HashSet<>(Set.of(login));
     for (LoginName other : logins(entry)) {
       if (!other.text().equals(login)) {
@@ -122,19 +150,24 @@ final class EntryLookup {
         logins,
         uuidsOf(entry),
         visible,
-        EntryAuthenticator.values(entry, "mail").findFirst().orElse(""));
+        person.display(),
+        EntryAuthenticator.values(entry, "mail").findFirst().orElse(""),
+        state);
   }
 
-  /** Tells whether an entry that its owner has just read can be read without their password. */
-  boolean isVisible(Lease lease, DN dn) throws LDAPException {
+  /** Reads an entry again that its owner has just read; empty if that needs their password. */
+  Optional<SearchResultEntry> withoutPassword(Lease lease, SearchResultEntry entry)
+      throws LDAPException {
     try {
       lease.revert();
-      return config.account().isPresent() || lease.entry(dn, "1.1").isPresent();
+      return searchesAtLogin()
+          ? Optional.of(entry)
+          : lease.entry(entry.getParsedDN(), authenticator.attributes());
     } catch (LDAPException e) {
       if (Diagnosis.isUnreachable(e)) {
         throw e;
       }
-      return false;
+      return Optional.empty();
     }
   }
 

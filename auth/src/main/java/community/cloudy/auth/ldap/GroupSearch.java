@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +42,10 @@ final class GroupSearch {
    * @param whole whether that is all; what is missing can only mean a lower role
    */
   record Membership(Set<DN> groups, boolean whole) {
+    Set<String> names() {
+      return groups.stream().map(DN::toString).collect(Collectors.toSet());
+    }
+
     String describe() {
       String some = groups.size() == 1 ? "1 group" : groups.size() + " groups";
       return whole ? some : some + ", and more that are not looked at";

@@ -3,6 +3,7 @@ package community.cloudy.auth.ldap;
 import community.cloudy.auth.Account;
 import community.cloudy.auth.AccountService;
 import community.cloudy.auth.AuthException;
+import community.cloudy.auth.DirectoryState;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.UserDirectory;
 import community.cloudy.base.Message;
@@ -93,17 +94,21 @@ public record Lockouts(List<String> out, List<String> lowered, List<String> unkn
   private static Effect effect(
       Directory directory, UserDirectory.Presence answer, Account account) {
     if (!(answer instanceof UserDirectory.Present present)) {
-      return answer == UserDirectory.Missing.GONE ? Effect.OUT : Effect.UNKNOWN;
+      return answer == UserDirectory.Missing.UNKNOWN ? Effect.UNKNOWN : Effect.OUT;
     }
-    if (!directory.seesGroups()) {
-      return directory.everybodysRole().filter(it -> keeps(account.role(), it)).isPresent()
-          ? Effect.NONE
-          : Effect.UNKNOWN;
-    }
-    return present
-        .role()
-        .map(it -> keeps(account.role(), it) ? Effect.NONE : Effect.LOWERED)
-        .orElse(Effect.OUT);
+    DirectoryState known = account.directory();
+    DirectoryState state =
+        directory.seesGroups()
+            ? present.entry().state()
+            : present.entry().state().withHidden(known.hiddenGroups());
+    Effect effect =
+        directory
+            .role(state.groups(), account.granted())
+            .map(it -> keeps(account.role(), it) ? Effect.NONE : Effect.LOWERED)
+            .orElse(Effect.OUT);
+    return effect == Effect.NONE || directory.seesGroups() || known.isKnown()
+        ? effect
+        : Effect.UNKNOWN;
   }
 
   /** A guest who becomes a mere tenant leaves the household. */

@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Which groups of the directory have which role. The highest of somebody's roles counts; who has
- * none may not log in. The groups of {@link Role#TENANT} give the right to be hosted, and that role
- * only to those who have no other.
+ * Which groups of the directory have which role. The highest of somebody's roles counts; being in
+ * the directory gives none. The groups of {@link Role#TENANT} give the right to be hosted, and that
+ * role only to those who have no other.
  *
  * @param groups the DNs of each role's groups; {@code *} stands for everybody the directory lets in
  */
@@ -48,8 +48,13 @@ public record Roles(Map<Role, Set<String>> groups) {
 
   /** Returns the highest role of somebody in {@code membership}; empty if they have none. */
   Optional<Role> highest(Collection<DN> membership) {
+    return highest(membership, Optional.empty());
+  }
+
+  /** Returns the same for somebody who has been given a role by name. */
+  Optional<Role> highest(Collection<DN> membership, Optional<Role> granted) {
     return Stream.of(Role.ADMIN, Role.OPERATOR, Role.VIEWER, Role.GUEST, Role.TENANT)
-        .filter(role -> gives(role, membership))
+        .filter(role -> granted.equals(Optional.of(role)) || gives(role, membership))
         .findFirst();
   }
 

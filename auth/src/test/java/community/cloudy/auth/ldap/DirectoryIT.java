@@ -70,7 +70,9 @@ final class DirectoryIT {
 
   private static Person accepted(Verdict verdict) {
     assertThat(verdict).isInstanceOf(Verdict.Accepted.class);
-    return ((Verdict.Accepted) verdict).person();
+    Verdict.Accepted it = (Verdict.Accepted) verdict;
+    return new Person(
+        it.entry().login(), it.entry().display(), it.role().orElseThrow(), Person.Means.LDAP);
   }
 
   private static LdapConfig config(UserMatch users, boolean account) {
@@ -110,7 +112,7 @@ final class DirectoryIT {
   @Test
   void tellsTheGroupsAndWhereTheEntryLies() {
     Verdict verdict = ask(People.login(2), People.password(2));
-    assertThat(((Verdict.Accepted) verdict).units())
+    assertThat(((Verdict.Accepted) verdict).entry().state().names())
         .anyMatch(unit -> unit.startsWith("ou=people,"))
         .anyMatch(unit -> unit.startsWith("cn="));
   }
@@ -175,12 +177,12 @@ final class DirectoryIT {
   }
 
   @Test
-  void refusesWhoHasNoRole() {
+  void givesNoRoleToWhoIsInNoneOfItsGroups() {
     Roles strict = new Roles(Map.of(Role.ADMIN, Set.of("cn=ops,ou=groups," + People.BASE)));
     LdapConfig config = People.config(slapd.url());
     try (Directory directory = Directory.open(config, strict, InstantSource.system())) {
       assertThat(directory.authenticate(new LoginName("u00011"), People.password(11)))
-          .isInstanceOf(Verdict.Refused.class);
+          .isInstanceOfSatisfying(Verdict.Accepted.class, it -> assertThat(it.role()).isEmpty());
       assertThat(directory.authenticate(new LoginName("u00001"), People.password(1)))
           .isInstanceOf(Verdict.Accepted.class);
     }

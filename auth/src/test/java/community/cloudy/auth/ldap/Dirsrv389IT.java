@@ -144,7 +144,7 @@ final class Dirsrv389IT {
           .isInstanceOfSatisfying(
               Verdict.Accepted.class,
               it -> {
-                assertThat(it.person().role()).isEqualTo(Role.ADMIN);
+                assertThat(it.role()).contains(Role.ADMIN);
                 assertThat(it.entry().uuids()).anyMatch(id -> id.startsWith("(nsUniqueId="));
               });
       assertThat(ask(url, "eva", "wrong")).isInstanceOf(Verdict.Refused.class);

@@ -21,6 +21,13 @@ final class DisabledEntryTest {
     "shadowExpire: 20001, false",
     "shadowExpire: -1, false",
     "shadowExpire: 0, false",
+    "shadowExpire: 9223372036854775807, false",
+    "accountExpires: 133724736000000000, true",
+    "accountExpires: 133724736010000000, false",
+    "accountExpires: 0, false",
+    "accountExpires: 9223372036854775807, false",
+    "krbPrincipalExpiration: 20241003235959Z, true",
+    "pwdEndTime: 20241004000001Z, false",
   })
   void onlyAnAdminsMarkCounts(String line, boolean disabled) throws LDIFException {
     Instant day20000 = Instant.ofEpochSecond(20_000L * 86_400);

@@ -132,7 +132,7 @@ final class GroupsIT {
   private static Set<String> units(Directory directory, String login) {
     Verdict verdict = directory.authenticate(new LoginName(login), PASSWORD);
     assertThat(verdict).isInstanceOf(Verdict.Accepted.class);
-    return ((Verdict.Accepted) verdict).units();
+    return ((Verdict.Accepted) verdict).entry().state().names();
   }
 
   private static List<String> steps(Directory directory, String login) {

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.unboundid.ldap.sdk.Entry;
 import com.unboundid.ldap.sdk.LDAPConnection;
 import com.unboundid.ldap.sdk.LDAPException;
+import com.unboundid.ldap.sdk.Modification;
+import com.unboundid.ldap.sdk.ModificationType;
 import community.cloudy.auth.LoginName;
 import community.cloudy.auth.Refusal;
 import community.cloudy.auth.Role;
@@ -18,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +36,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A real Samba domain controller, with the Active Directory settings of the manual. */
-final class SambaIT {
+final class SambaIT extends DirectoryChanges {
   // Samba's ports are fixed, so it gets a loopback address of its own.
   private static final String HOST = "127.38.9.1";
   private static final LdapUrl LDAPS = new LdapUrl(true, HOST, 636);
   private static final String USERS = "cn=Users," + People.BASE;
   private static final String BIND_DN = "cn=cloudy," + USERS;
-  private static final String PASSWORD = "Xy7.planted-canary";
   private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final Roles ROLES =
       new Roles(
@@ -88,6 +90,7 @@ final class SambaIT {
         "--dns-backend=NONE",
         "--adminpass=" + PASSWORD,
         "--option=server services=ldap",
+        "--option=old password allowed period=0",
         "--option=vfs objects=dfs_samba4 acl_xattr xattr_tdb",
         "--option=interfaces=" + HOST + "/8",
         "--option=bind interfaces only=yes",
@@ -124,7 +127,7 @@ final class SambaIT {
     entry.setAttribute("objectClass", "user");
     entry.setAttribute("sAMAccountName", name);
     entry.setAttribute("userAccountControl", "512");
-    entry.setAttribute("unicodePwd", ('"' + PASSWORD + '"').getBytes(StandardCharsets.UTF_16LE));
+    entry.setAttribute("unicodePwd", quoted(PASSWORD));
     return entry;
   }
 
@@ -141,25 +144,72 @@ final class SambaIT {
 
   private static Verdict ask(
       LdapUrl url, String base, String bind, String filter, String login, String password) {
-    LdapConfig config =
-        new LdapConfig(
-            List.of(url),
-            base,
-            new UserMatch.ByFilter("(&" + filter + "(sAMAccountName={user}))"),
-            Optional.of(new Account(bind, Secret.of(PASSWORD))),
-            People.trusting(ca, !url.tls()),
-            Optional.empty(),
-            new Limits(PATIENCE, PATIENCE, 1),
-            0);
+    LdapConfig config = config(url, base, bind, filter);
     try (Directory directory = Directory.open(config, ROLES, InstantSource.system())) {
       return directory.authenticate(new LoginName(login), Secret.of(password));
     }
   }
 
+  private static LdapConfig config(LdapUrl url, String base, String bind, String filter) {
+    return new LdapConfig(
+        List.of(url),
+        base,
+        new UserMatch.ByFilter("(&" + filter + "(sAMAccountName={user}))"),
+        Optional.of(new Account(bind, Secret.of(PASSWORD))),
+        People.trusting(ca, !url.tls()),
+        Optional.empty(),
+        new Limits(PATIENCE, PATIENCE, 1),
+        0);
+  }
+
+  @Override
+  LdapConfig config() {
+    return config(LDAPS, People.BASE, BIND_DN, "(objectCategory=person)");
+  }
+
+  @Override
+  LDAPConnection admin() throws LDAPException {
+    return administrator();
+  }
+
+  @Override
+  String userDn(String name) {
+    return "cn=" + name + "," + USERS;
+  }
+
+  @Override
+  String groupDn(String name) {
+    return userDn(name);
+  }
+
+  @Override
+  Entry user(String name) {
+    return user(name, USERS);
+  }
+
+  @Override
+  String groupClass() {
+    return "group";
+  }
+
+  @Override
+  Modification expiry(Instant when) {
+    long seconds = Duration.between(Instant.parse("1601-01-01T00:00:00Z"), when).toSeconds();
+    return new Modification(ModificationType.REPLACE, "accountExpires", seconds + "0000000");
+  }
+
+  @Override
+  Modification newPassword(String password) {
+    return new Modification(ModificationType.REPLACE, "unicodePwd", quoted(password));
+  }
+
+  private static byte[] quoted(String password) {
+    return ('"' + password + '"').getBytes(StandardCharsets.UTF_16LE);
+  }
+
   private static void assertRole(Verdict verdict, Role role) {
     assertThat(verdict)
-        .isInstanceOfSatisfying(
-            Verdict.Accepted.class, it -> assertThat(it.person().role()).isEqualTo(role));
+        .isInstanceOfSatisfying(Verdict.Accepted.class, it -> assertThat(it.role()).contains(role));
   }
 
   @Test

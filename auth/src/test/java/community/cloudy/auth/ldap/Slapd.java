@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 /** A real slapd on loopback, with its database in a folder; ends with the test. */
 final class Slapd implements AutoCloseable {
@@ -39,11 +40,16 @@ final class Slapd implements AutoCloseable {
 
   /** Loads {@code ldif} and starts, with the certificate {@code name}{@code .pem}. */
   static Slapd start(Path folder, Path certificate, String ldif) throws Exception {
+    return start(folder, certificate, ldif, conf -> conf);
+  }
+
+  static Slapd start(Path folder, Path certificate, String ldif, UnaryOperator<String> edit)
+      throws Exception {
     Files.createDirectories(folder.resolve("db"));
     // Under its own path the system's profile of slapd would keep it out of this folder.
     Files.copy(PROGRAM, folder.resolve("slapd"));
     Files.writeString(folder.resolve("data.ldif"), ldif);
-    Files.writeString(folder.resolve("slapd.conf"), configuration(folder, certificate));
+    Files.writeString(folder.resolve("slapd.conf"), edit.apply(configuration(folder, certificate)));
     Slapd slapd = new Slapd(folder);
     Exec.run(
         folder,

@@ -8,6 +8,7 @@ import community.cloudy.agent.containers.HostTiles;
 import community.cloudy.agent.modules.HostPeople;
 import community.cloudy.auth.Account;
 import community.cloudy.auth.AccountService;
+import community.cloudy.auth.DirectoryState;
 import community.cloudy.services.spi.SiteDirectory;
 import community.cloudy.services.spi.SiteDirectory.SiteLink;
 import community.cloudy.services.spi.json.Doc;
@@ -17,7 +18,6 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -34,14 +34,15 @@ record AccessListEndpoint(Node node, UsersEndpoint users, Blocking blocking) {
   record AccessList(
       @Doc("Local accounts first, then by login; no removed ones.") List<PersonAccess> people,
       @Doc("How many match, also beyond the limit.") int total,
-      @Doc("The public ones, and those that any of these people may open.")
-          List<ListedSite> sites) {}
+      @Doc("The public ones, and those that any of these people may open.") List<ListedSite> sites,
+      @Doc("Whether the node has an LDAP directory, whose members can be given a role.")
+          boolean ldap) {}
 
   record PersonAccess(
       UsersEndpoint.AccountJson account,
       @Doc("The name that apps show; may be empty.") String display,
       @Doc("The ids of the private sites that the account may open.") List<String> sites,
-      @Doc("Whether LDAP groups, which the node learns at a login, may open further sites.")
+      @Doc("Whether LDAP groups that the node has not seen yet may open further sites.")
           boolean groupsUnknown) {}
 
   record ListedSite(
@@ -63,11 +64,10 @@ record AccessListEndpoint(Node node, UsersEndpoint users, Blocking blocking) {
     List<SiteLink> open =
         proxy.map(SiteDirectory::publicSites).orElseGet(() -> OwnSitesEndpoint.openApps(node));
     HostPeople visitors = new HostPeople(node.people(), node.config().auth().ldap());
-    Map<String, Set<String>> groups = accounts.lastGroups();
     Set<SiteLink> sites = new LinkedHashSet<>(open);
     List<PersonAccess> people = new ArrayList<>();
     for (Account account : first(found, asked.limit())) {
-      var who = visitors.asVisitor(account, groups.getOrDefault(account.login(), Set.of()));
+      var who = visitors.asVisitor(account);
       List<SiteLink> own =
           proxy.flatMap(it -> who.map(it::sitesOf)).orElse(List.of()).stream()
               .filter(site -> !open.contains(site))
@@ -80,10 +80,13 @@ record AccessListEndpoint(Node node, UsersEndpoint users, Blocking blocking) {
               own.stream().map(SiteLink::id).toList(),
               who.isPresent()
                   && account.origin() == Account.Origin.LDAP
-                  && !groups.containsKey(account.login())));
+                  && account.directory().equals(DirectoryState.NONE)));
     }
     return new AccessList(
-        people, found.size(), sites.stream().map(it -> json(it, open.contains(it))).toList());
+        people,
+        found.size(),
+        sites.stream().map(it -> json(it, open.contains(it))).toList(),
+        node.people().directory().isPresent());
   }
 
   private List<Account> matching(String words) {
@@ -94,14 +97,24 @@ record AccessListEndpoint(Node node, UsersEndpoint users, Blocking blocking) {
         .toList();
   }
 
-  /** The limit leaves out guests who await confirmation last, but confirming moves no row. */
+  /** The limit leaves out those who await an admin's decision last, but confirming moves no row. */
   private List<Account> first(List<Account> found, int limit) {
     Comparator<Account> order =
         Comparator.comparing((Account it) -> it.origin() == Account.Origin.LDAP)
             .thenComparing(Account::login);
     Comparator<Account> urgency =
-        Comparator.comparing(it -> !node.people().accounts().family().isUnconfirmed(it));
-    return found.stream().sorted(urgency.thenComparing(order)).limit(limit).sorted(order).toList();
+        Comparator.comparing(
+            it ->
+                !node.people().accounts().family().isUnconfirmed(it)
+                    && it.state() != Account.State.WAITING);
+    return found.stream()
+        .sorted(
+            urgency
+                .thenComparing(it -> !node.people().accounts().family().hasRole(it))
+                .thenComparing(order))
+        .limit(limit)
+        .sorted(order)
+        .toList();
   }
 
   private String display(Account account) {

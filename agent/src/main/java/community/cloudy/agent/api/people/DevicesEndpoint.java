@@ -6,15 +6,14 @@ import community.cloudy.agent.api.call.Caller;
 import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.people.People;
-import community.cloudy.auth.LoginResult;
 import community.cloudy.auth.Person;
 import community.cloudy.auth.Role;
+import community.cloudy.auth.Sessions;
 import community.cloudy.base.Message;
 import community.cloudy.services.spi.json.Doc;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -30,7 +29,8 @@ final class DevicesEndpoint {
       Instant created,
       @Doc("When it was last used, to the hour; absent if never. For a browser, when it signed in.")
           Optional<Instant> used,
-      @Doc("When it expires unless its owner logs in first; absent for a local user's password.")
+      @Doc(
+              "When it expires unless the directory confirms its owner first; absent for a local user's password.")
           Optional<Instant> expires,
       @Doc("Whether it is a browser that stays signed in to apps, and not a password.")
           boolean remembered) {}
@@ -56,7 +56,12 @@ final class DevicesEndpoint {
             .map(
                 it ->
                     new DeviceLogin(
-                        it.owner(), it.name(), it.created(), it.used(), it.expires(), false));
+                        it.owner(),
+                        it.name(),
+                        it.created(),
+                        it.used(),
+                        people.accounts().expiry(it),
+                        false));
     Stream<DeviceLogin> browsers =
         people.sessions().remembered().stream()
             .map(
@@ -77,26 +82,25 @@ final class DevicesEndpoint {
 
   CompletableFuture<Reply> add(Call call) {
     DeviceAdd asked = call.body().as(DeviceAdd.class);
-    LoginResult.Accepted owner = owner(call.caller(), asked.owner());
+    Person owner = owner(call.caller(), asked.owner());
     String name = asked.name().strip();
     return Reply.now(
         new DeviceAdded(
-            owner.person().login(),
+            owner.login(),
             name,
             people.devices().create(owner, name, call.caller().known().login()).revealText()));
   }
 
-  private LoginResult.Accepted owner(Caller caller, Optional<String> named) {
+  private Person owner(Caller caller, Optional<String> named) {
     if (named.isPresent() && caller.known().role() == Role.ADMIN) {
       String login = people.accounts().localLogin(named.get());
-      return new LoginResult.Accepted(
-          new Person(login, login, people.users().get(login).role(), Person.Means.LOCAL), Set.of());
+      return new Person(login, login, people.users().get(login).role(), Person.Means.LOCAL);
     }
     return caller
         .session()
         .filter(any -> named.isEmpty())
         .flatMap(people.sessions()::find)
-        .map(session -> new LoginResult.Accepted(session.person(), session.units()))
+        .map(Sessions.Session::person)
         .orElseThrow(
             () ->
                 new ApiException(ProblemCode.FORBIDDEN, Message.of("device-password-is-personal")));

@@ -5,6 +5,8 @@ import community.cloudy.agent.api.call.Blocking;
 import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
+import community.cloudy.auth.Account;
+import community.cloudy.auth.AccountNames;
 import community.cloudy.auth.Secret;
 import community.cloudy.auth.ldap.Directory;
 import community.cloudy.auth.ldap.LdapStep;
@@ -17,9 +19,11 @@ import java.util.concurrent.CompletableFuture;
 /** Asks the directory for somebody, and tells each step. */
 final class LdapEndpoint {
   private final Optional<Directory> directory;
+  private final AccountNames accounts;
   private final Blocking blocking;
 
-  LdapEndpoint(Optional<Directory> directory, Blocking blocking) {
+  LdapEndpoint(Optional<Directory> directory, AccountNames accounts, Blocking blocking) {
+    this.accounts = accounts;
     this.directory = directory;
     this.blocking = blocking;
   }
@@ -46,7 +50,30 @@ final class LdapEndpoint {
     Directory asked =
         directory.orElseThrow(
             () -> new ApiException(ProblemCode.NOT_FOUND, Message.of("directory-not-configured")));
-    return blocking.run(() -> answer(asked.test(wanted.user(), wanted.password())));
+    return blocking.run(
+        () ->
+            answer(
+                asked.test(wanted.user(), wanted.password()).stream()
+                    .map(it -> withGrant(it, wanted.user()))
+                    .toList()));
+  }
+
+  /** The directory knows nothing of a role that was given by name. */
+  private LdapStep withGrant(LdapStep step, String user) {
+    return accounts
+        .inDirectory(user)
+        .flatMap(Account::granted)
+        .filter(any -> step.kind() == LdapStep.Kind.ROLE)
+        .map(
+            role ->
+                new LdapStep(
+                    step.server(),
+                    step.kind(),
+                    true,
+                    step.took(),
+                    role.word() + " by name; by groups: " + step.detail(),
+                    ""))
+        .orElse(step);
   }
 
   private static Reply answer(List<LdapStep> steps) {

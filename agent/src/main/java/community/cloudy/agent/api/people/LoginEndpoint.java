@@ -188,7 +188,7 @@ final class LoginEndpoint {
             // A session has shown its second factor, and goes on with the role that it had.
             result =
                 caller.session().isPresent()
-                    ? new LoginResult.Accepted(caller.known(), accepted.units())
+                    ? new LoginResult.Accepted(caller.known())
                     : people.signIn().byPassword(login, asked.password(), caller.address());
           }
           return answer(result, caller);
@@ -202,10 +202,7 @@ final class LoginEndpoint {
   Reply answer(LoginResult result, Caller caller) {
     if (result instanceof LoginResult.Accepted accepted) {
       Sessions.Opened opened =
-          people
-              .sessions()
-              .openAfter(
-                  caller.browser().cookie(), accepted.person(), accepted.units(), caller.from());
+          people.sessions().openAfter(caller.browser().cookie(), accepted.person(), caller.from());
       people.sessions().setBrowser(opened.id(), caller.browser().userAgent());
       return Reply.json(json(accepted.person(), Optional.of(opened.csrf())))
           .with(

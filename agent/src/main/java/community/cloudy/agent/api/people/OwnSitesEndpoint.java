@@ -8,7 +8,6 @@ import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.stacks.InstalledEndpoint;
 import community.cloudy.agent.containers.HostTiles;
 import community.cloudy.agent.modules.HostPeople;
-import community.cloudy.auth.Sessions;
 import community.cloudy.containers.apps.FrontDoor;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.services.spi.AppTiles;
@@ -17,7 +16,6 @@ import community.cloudy.services.spi.json.Doc;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
@@ -80,14 +78,8 @@ record OwnSitesEndpoint(Node node, Blocking blocking) {
   }
 
   private List<SiteDirectory.SiteLink> named(SiteDirectory sites, Caller caller) {
-    Set<String> groups =
-        caller
-            .session()
-            .flatMap(node.people().sessions()::find)
-            .map(Sessions.Session::units)
-            .orElse(Set.of());
     return new HostPeople(node.people(), node.config().auth().ldap())
-        .visitor(caller.known(), groups, node.clock().instant())
+        .visitor(caller.known(), node.clock().instant())
         .map(sites::sitesOf)
         .orElse(List.of());
   }

@@ -27,7 +27,7 @@ public final class PeopleRoutes {
     RecoveryCodeEndpoint recovery = new RecoveryCodeEndpoint(node, login, blocking);
     DevicesEndpoint devices = new DevicesEndpoint(people);
     AuditEndpoint audit = new AuditEndpoint(people.audit(), blocking);
-    LdapEndpoint ldap = new LdapEndpoint(people.directory(), blocking);
+    LdapEndpoint ldap = new LdapEndpoint(people.directory(), people.accounts().names(), blocking);
     return List.of(
         // The login writes its own line into the audit log.
         Route.open("login", "POST", "/v1/login", login::login),
@@ -145,6 +145,12 @@ public final class PeopleRoutes {
             users::lock),
         Route.put(
             "setRole", ADMIN, "/v1/users/{name}/role", new Deed("user.role", "role"), users::role),
+        Route.delete(
+            "withdrawRole",
+            ADMIN,
+            "/v1/users/{name}/role",
+            Deed.of("user.role"),
+            users::withdrawRole),
         Route.put(
             "setTenant",
             ADMIN,
@@ -159,6 +165,18 @@ public final class PeopleRoutes {
             users::friend),
         Route.post(
             "relinkUser", ADMIN, "/v1/users/{name}/relink", Deed.of("user.relink"), users::relink),
+        Route.post(
+            "findNamesakes",
+            ADMIN,
+            "/v1/namesakes/search",
+            Deed.of("ldap.test"),
+            users::findNamesakes),
+        Route.post(
+            "relinkNamesakes",
+            ADMIN,
+            "/v1/namesakes/relink",
+            Deed.of("user.relink"),
+            users::relinkAll),
         Route.post(
             "createLoginLink",
             ADMIN,

@@ -112,8 +112,13 @@ public final class PeopleWords {
         .asks(UsersEndpoint.Password.class)
         .more(
             "Tokens of `cloudy login` and reset codes end; other tokens and device passwords stay.");
-    api.tells("setRole", "Changes a local user's role and logs them out.", LocalUser.class)
-        .asks(UsersEndpoint.UserRole.class);
+    api.tells("setRole", "Changes a user's role.", LocalUser.class)
+        .asks(UsersEndpoint.UserRole.class)
+        .more("A local user is logged out. An LDAP user has this role whatever their groups are.");
+    api.tells(
+        "withdrawRole",
+        "Leaves an LDAP user with the role of their groups, if any.",
+        UsersEndpoint.AccountJson.class);
     api.tells(
             "setTenant",
             "Grants or revokes a local user's right to have hosted apps.",
@@ -136,6 +141,14 @@ public final class PeopleWords {
         "relinkUser",
         "Links an LDAP account to the recreated entry with the same name.",
         UsersEndpoint.AccountJson.class);
+    api.tells(
+        "findNamesakes",
+        "Asks the LDAP directory for new entries that have an earlier account's login.",
+        UsersEndpoint.NamesakeList.class);
+    api.tells(
+        "relinkNamesakes",
+        "Links each of those entries to its earlier account, after the directory was rebuilt.",
+        UsersEndpoint.AccountList.class);
   }
 
   private static void links(Document api) {

@@ -59,13 +59,27 @@ final class UsersEndpoint {
       @Doc("For an LDAP account, as last seen.") Role role,
       boolean locked,
       boolean removed,
-      @Doc("Whether changed LDAP settings do not admit it.") boolean excluded,
+      @Doc("Whether changed LDAP settings do not admit it, or the directory does not confirm it.")
+          boolean excluded,
       @Doc("Whether it has the right to be hosted.") boolean tenant,
       @Doc("Whether it is a guest who is not of the household.") boolean friend,
       @Doc(OPENED_APP) boolean openedApp,
       @Doc("Whether it gets the apps that are for the family.") boolean family,
       @Doc("Whether it is a guest of an earlier release, who counts as family until setFriend.")
-          boolean unconfirmed) {}
+          boolean unconfirmed,
+      @Doc(
+              "Whether it is only in the directory: it opens the apps whose rules name it, as a guest.")
+          boolean noRole,
+      @Doc("The role that an admin gave an LDAP account, whatever its groups are.")
+          Optional<Role> granted,
+      @Doc("Whether it is refused until it is relinked to an earlier account, or unlocked.")
+          boolean waiting) {}
+
+  record NamesakeList(List<NamesakeJson> namesakes) {}
+
+  record NamesakeJson(
+      @Doc("The account of the new LDAP entry.") AccountJson account,
+      @Doc("The account that had its login before.") AccountJson earlier) {}
 
   UsersEndpoint(People people, Blocking blocking) {
     this.people = people;
@@ -124,7 +138,32 @@ final class UsersEndpoint {
 
   CompletableFuture<Reply> relink(Call call) {
     String name = call.at("name");
-    return blocking.run(() -> Reply.json(json(people.accounts().relink(name))));
+    return blocking.run(() -> Reply.json(json(people.accounts().namesakes().relink(name))));
+  }
+
+  CompletableFuture<Reply> findNamesakes(Call call) {
+    call.body().end();
+    return blocking.run(
+        () ->
+            Reply.json(
+                new NamesakeList(
+                    people.accounts().namesakes().find().stream()
+                        .map(it -> new NamesakeJson(json(it.account()), json(it.earlier())))
+                        .toList())));
+  }
+
+  CompletableFuture<Reply> relinkAll(Call call) {
+    call.body().end();
+    return blocking.run(
+        () ->
+            Reply.json(
+                new AccountList(
+                    people.accounts().namesakes().relinkAll().stream().map(this::json).toList())));
+  }
+
+  CompletableFuture<Reply> withdrawRole(Call call) {
+    String name = call.at("name");
+    return blocking.run(() -> Reply.json(json(people.accounts().withdrawRole(name))));
   }
 
   CompletableFuture<Reply> tenant(Call call) {
@@ -154,7 +193,10 @@ final class UsersEndpoint {
         family.isFriend(account),
         people.accounts().visitors().has(account.login()),
         family.includes(account),
-        family.isUnconfirmed(account));
+        family.isUnconfirmed(account),
+        !family.hasRole(account),
+        account.granted(),
+        account.state() == Account.State.WAITING);
   }
 
   private static Reply user(Account account) {

@@ -46,11 +46,15 @@ public interface People {
    *
    * @param name their account's login, as that of {@link Visitor}
    * @param groups the distinguished names of the groups they are in and of the unit their entry
-   *     lies in, as far as the directory tells, and the word for their role on this node
+   *     lies in, as far as the directory tells, and the word for their role on this node, if they
+   *     have one
    * @param offline whether the directory was out of reach, and an earlier login had to do
    * @param aliases the other logins by which a rule may name them
+   * @param isMember whether they are in the community's directory or of the household; a local
+   *     friend or tenant is not
    */
-  record Known(String name, Set<String> groups, boolean offline, Set<String> aliases)
+  record Known(
+      String name, Set<String> groups, boolean offline, Set<String> aliases, boolean isMember)
       implements Login {
     /** Copies the sets. */
     public Known {
@@ -58,9 +62,9 @@ public interface People {
       aliases = Set.copyOf(aliases);
     }
 
-    /** Makes one who has a single login. */
+    /** Makes a member who has a single login. */
     public Known(String name, Set<String> groups, boolean offline) {
-      this(name, groups, offline, Set.of());
+      this(name, groups, offline, Set.of(), true);
     }
   }
 
@@ -191,10 +195,7 @@ public interface People {
     return Optional.empty();
   }
 
-  /**
-   * Returns the LDAP accounts that this node knows and has not locked, by login. Their only group
-   * is their last role. Never blocks.
-   */
+  /** Returns the LDAP accounts that this node knows and has not locked, by login. Never blocks. */
   default List<Visitor> directoryAccounts() {
     return List.of();
   }
@@ -210,8 +211,9 @@ public interface People {
   }
 
   /**
-   * Logs somebody in to the whole node, as {@link #login} checks them: its dashboard takes the
-   * session, too. Answers {@link Entered} or {@link Challenged}, never {@link Known}; blocks.
+   * Logs somebody in to the whole node, if they have a role or a rule names them: its dashboard
+   * takes the session, too. Answers {@link Entered} or {@link Challenged}, never {@link Known};
+   * blocks.
    */
   default Login enter(String name, String password, String from) {
     return new Unavailable("this node keeps no sessions for its modules");
@@ -285,7 +287,8 @@ public interface People {
 
   /**
    * Calls {@code listener} whenever sessions were ended by somebody, be it their owner or who took
-   * the account away; it must be quick. Those that end by themselves are not told.
+   * the account away, and when somebody's groups have changed; it must be quick. Those that end by
+   * themselves are not told.
    *
    * @return ends the calls
    */
@@ -294,7 +297,8 @@ public interface People {
   }
 
   /**
-   * Checks a name and a password as a login to the node would; blocks.
+   * Checks a name and a password for a service of the whole community: a member of the directory
+   * needs no role on this node. Blocks.
    *
    * @param from the address that the person is at, for the limits on guessing
    */

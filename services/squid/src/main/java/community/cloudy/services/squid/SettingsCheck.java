@@ -74,7 +74,9 @@ final class SettingsCheck {
             List.of(),
             List.of(),
             List.of(),
-            Optional.empty());
+            List.of(),
+            Optional.empty(),
+            "");
     try {
       SquidConf.of(settings, around);
     } catch (IllegalArgumentException e) {

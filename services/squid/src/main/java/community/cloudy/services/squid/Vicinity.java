@@ -7,6 +7,7 @@ import community.cloudy.services.squid.login.LoginPipe;
 import community.cloudy.services.squid.settings.SquidSettings;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,9 +38,17 @@ record Vicinity(ModuleContext context, SquidFolders folders, Paces paces) {
         classes(),
         List.copyOf(own.addresses()),
         List.copyOf(own.containers()),
+        List.copyOf(own.homes(context.address(), context.listenAddress(), otherNodes())),
         neighbours(own).choose(settings.parents(), current),
         list,
         resolver());
+  }
+
+  private List<InetAddress> otherNodes() {
+    return context.catalogue().nodes().stream()
+        .filter(it -> !it.equals(context.node()))
+        .flatMap(it -> context.catalogue().address(it).stream())
+        .toList();
   }
 
   private static String resolver() {

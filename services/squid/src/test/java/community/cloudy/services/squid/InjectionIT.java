@@ -134,8 +134,10 @@ final class InjectionIT {
         temporary,
         List.of("10.1.2.3"),
         List.of("172.17.0.0/16"),
+        List.of(),
         List.of(new Surroundings.Parent(text, "10.9.9.9", 3128)),
-        Optional.empty());
+        Optional.empty(),
+        "");
   }
 
   private void readsBackAs(String conf) throws IOException {

@@ -122,6 +122,7 @@ final class Rules {
     if (!settings.destinations().homes()) {
       named("destinations.homes")
           .list("acl cloudy_homes dst", words(HOMES))
+          .list("acl cloudy_homes dst", words(around.homes()))
           .add("http_access deny cloudy_homes");
     }
     named("destinations.deny");
@@ -166,7 +167,11 @@ final class Rules {
     around.federation().ifPresent(this::federation);
     People chosen = new People("cloudy_chosen", settings.who().logins(), settings.who().groups());
     chosen.write(lines);
-    if (!chosen.areAll()) {
+    if (chosen.areAll()) {
+      named("who.logins")
+          .add("acl cloudy_outsiders" + People.NOTE, new Word(Marks.OUTSIDER))
+          .add("http_access deny cloudy_outsiders");
+    } else {
       named(chosen.logins().isEmpty() ? "who.groups" : "who.logins")
           .add("http_access deny !cloudy_chosen");
     }

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param classes where that lies: a jar or a folder
  * @param addresses all addresses of this node
  * @param containers the networks of its containers
+ * @param homes the ranges around it, besides those that are a home everywhere
  * @param parents the proxies to ask, the nearest first
  * @param federation the imported list
  * @param resolver the system's resolver settings, on one line
@@ -30,6 +31,7 @@ public record Surroundings(
     Path classes,
     List<String> addresses,
     List<String> containers,
+    List<String> homes,
     List<Parent> parents,
     Optional<FederationList> federation,
     String resolver,
@@ -38,6 +40,7 @@ public record Surroundings(
   public Surroundings {
     addresses = List.copyOf(addresses);
     containers = List.copyOf(containers);
+    homes = List.copyOf(homes);
     parents = List.copyOf(parents);
     blocklists = List.copyOf(blocklists);
   }
@@ -52,6 +55,7 @@ public record Surroundings(
       Path classes,
       List<String> addresses,
       List<String> containers,
+      List<String> homes,
       List<Parent> parents,
       Optional<FederationList> federation,
       String resolver) {
@@ -64,25 +68,11 @@ public record Surroundings(
         classes,
         addresses,
         containers,
+        homes,
         parents,
         federation,
         resolver,
         List.of());
-  }
-
-  /** Makes one for a system whose resolver settings are not known. */
-  public Surroundings(
-      String node,
-      Path run,
-      Path door,
-      Optional<String> user,
-      Path java,
-      Path classes,
-      List<String> addresses,
-      List<String> containers,
-      List<Parent> parents,
-      Optional<FederationList> federation) {
-    this(node, run, door, user, java, classes, addresses, containers, parents, federation, "");
   }
 
   /**
@@ -105,6 +95,7 @@ public record Surroundings(
         classes,
         addresses,
         containers,
+        homes,
         others,
         federation,
         resolver,
@@ -122,6 +113,7 @@ public record Surroundings(
         classes,
         addresses,
         containers,
+        homes,
         parents,
         other,
         resolver,
@@ -139,6 +131,7 @@ public record Surroundings(
         classes,
         addresses,
         containers,
+        homes,
         parents,
         federation,
         resolver,

@@ -41,6 +41,7 @@ final class Answers {
   private static String marks(People.Known known) {
     return Stream.of(
             Stream.of(Marks.login(known.name())),
+            Stream.of(Marks.OUTSIDER).filter(any -> !known.isMember()),
             known.aliases().stream().map(Marks::login).sorted(),
             known.groups().stream().map(Marks::homeOf).flatMap(Optional::stream).sorted(),
             known.groups().stream().map(Marks::group).sorted())

@@ -14,6 +14,9 @@ import java.util.regex.Pattern;
  * some minutes ago means the same under today's rules.
  */
 public final class Marks {
+  /** The mark of a local friend or tenant, who gets in only by name. */
+  public static final String OUTSIDER = "o";
+
   private static final Pattern HOME = Pattern.compile("(?i)(ou|cn)=([0-9]{1,8})(,.*)?");
   private static final int BYTES = 8;
 

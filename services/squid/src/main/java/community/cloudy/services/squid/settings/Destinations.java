@@ -23,10 +23,12 @@ public record Destinations(
             max = 5000)
         List<Place> deny,
     @Setting(
-            value = "Allow access to home networks, 192.168.0.0/16 and 172.16.0.0/12",
-            ca = "Si es pot anar a les adreces de les cases, 192.168.0.0/16 i 172.16.0.0/12",
+            value =
+                "Allow access to home networks: this node's own subnets, 192.168.0.0/16 and 172.16.0.0/12",
+            ca =
+                "Si es pot anar a les adreces de les cases: les subxarxes d'aquest node, 192.168.0.0/16 i 172.16.0.0/12",
             es =
-                "Si se puede ir a las direcciones de las casas, 192.168.0.0/16 y"
+                "Si se puede ir a las direcciones de las casas: las subredes de este nodo, 192.168.0.0/16 y"
                     + " 172.16.0.0/12",
             fallback = "false")
         boolean homes,

@@ -28,13 +28,10 @@ public record Who(
             fallback = "required")
         LoginNeed login,
     @Setting(
-            value = "Allowed users; everybody who can log in if logins and groups are empty",
+            value = "Allowed users; the directory and the household if logins and groups are empty",
             ca =
-                "Usuaris que el poden fer servir; si no hi ha ni usuaris ni grups, tothom que pot"
-                    + " iniciar sessió",
-            es =
-                "Usuarios que pueden usarlo; sin usuarios ni grupos, todos los que pueden iniciar"
-                    + " sesión",
+                "Usuaris que el poden fer servir; si no hi ha ni usuaris ni grups, el directori i la família",
+            es = "Usuarios que pueden usarlo; sin usuarios ni grupos, el directorio y la familia",
             max = 500)
         List<PersonName> logins,
     @Setting(

@@ -24,7 +24,9 @@ final class SquidConfTest {
           List.of("10.1.2.3"),
           List.of("172.17.0.0/16"),
           List.of(),
-          Optional.empty());
+          List.of(),
+          Optional.empty(),
+          "");
 
   private static SquidSettings settings(String json) throws IOException {
     return Settings.bind(SquidSettings.class, new ObjectMapper().readTree(json.replace('\'', '"')));
@@ -69,6 +71,7 @@ final class SquidConfTest {
             "http_access deny CONNECT !cloudy_tunnels",
             "http_access deny !cloudy_networks",
             "http_access deny !cloudy_people",
+            "http_access deny cloudy_outsiders",
             "http_access allow all",
             "http_access deny all");
   }
