@@ -84,7 +84,7 @@ class Owner:
         until("the box is signed", lambda: self.cloudy(*sign), PATIENCE)
 
     def install(self, stack: str, who: str) -> None:
-        self.job("app", "install", APP.name, "--catalogue", "usb", who=who)
+        self.job("app", "install", APP.name, "--catalogue", "usb", "--for", "everybody", who=who)
         self.job("app", "open", stack, who=who)
 
     def install_app(self) -> None:

@@ -187,11 +187,15 @@ class Household(Home):
     def invite_friend(self, app: str) -> None:
         """Makes the calls of "Invite to this app", and accepts its link."""
         login = LOGINS["friend"]
-        self.attic.api("/v1/users", {"name": login, "role": "guest", "password": secrets.token_hex()})
-        if not self.runs_release:
+        self.allow(app, "admin")
+        if self.runs_release:
+            self.attic.api("/v1/users", {"name": login, "role": "guest", "password": secrets.token_hex()})
             self.attic.api(f"/v1/users/{login}/friend", {"friend": True}, "PUT")
-        code = self.attic.api("/v1/user-invitations", {"login": login})["code"]
-        self.allow(app, "admin", login)
+            code = self.attic.api("/v1/user-invitations", {"login": login})["code"]
+            self.allow(app, "admin", login)
+        else:
+            site = self.sites()[app]["id"]
+            code = self.attic.api(f"/v1/modules/web/sites/{site}/friends", {"name": login})["code"]
         browser = self.laptop.browsers["friend"]
         form = browser.fetch(f"http://{LAN}/.cloudy/welcome?code={code}&login={login}")
         page = browser.submit(form, "/.cloudy/welcome", code=code, login=login, password=PASSWORD)

@@ -1246,6 +1246,11 @@ export interface Refusals {
   variables: StackVariable[];
   /** How the stack will differ from its files, one sentence each. */
   notes: string[];
+  /** Why it could not be private, if so. */
+  not_private?: string;
+  not_private_said?: Said;
+  /** Whether it has a web port, for which a private stack needs the reverse proxy. */
+  has_site: boolean;
 }
 
 export interface RefusedPlugin {

@@ -40,7 +40,7 @@ def test_hosting(lan: Lan) -> None:
     box = offer_hosting(lan)
     visit = f"curl -fsk --resolve '*:443:{box.ip}' https://{STACK}.attic.cloudy.internal/"
     maria = f"HOME=/root/maria cloudy --api https://{box.ip}:7000 --ca /var/lib/cloudy/tls/node.pem"
-    box.sh(f"{maria} login maria {WITH_PASSWORD}; {maria} app install static-site")
+    box.sh(f"{maria} login maria {WITH_PASSWORD}; {maria} app install static-site --for everybody")
     box.sh(in_app(f"echo tomatoes >{INDEX}"))
     soon(says, box, visit, "tomatoes")
     is_confined(box)

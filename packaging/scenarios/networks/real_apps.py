@@ -70,6 +70,7 @@ def add_catalogue(box: Host) -> None:
 
 def install(home: Household, app: str) -> None:
     more = "--set SERVER_NAME=chat.test" if app == "matrix" else ""
+    more += " --for everybody"
     home.attic.sh(f"cloudy app install {app} --catalogue street --set ADMIN_PASSWORD={SECRET} {more}")
 
 

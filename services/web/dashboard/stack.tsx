@@ -3,11 +3,10 @@ import { useRef, useState } from 'preact/hooks';
 import { call, get, path } from 'cloudy/api';
 import { begin, useWorkOn } from 'cloudy/jobs';
 import { ofModule, useLive } from 'cloudy/live';
-import { invite, Invited } from 'cloudy/pages/inviteuser';
+import { Invited, type Invitation } from 'cloudy/pages/inviteuser';
 import { enable } from 'cloudy/pages/needs';
-import { username } from 'cloudy/plain';
 import { opens, useOpens } from 'cloudy/probe';
-import { useMay, usePerson } from 'cloudy/session';
+import { useMay } from 'cloudy/session';
 import type { Stack, StackPortList, UserInvited } from 'cloudy/types';
 import { ask, Button, Card, Field, toast } from 'cloudy/ui';
 import { access } from './access.lang';
@@ -15,6 +14,8 @@ import { Logins } from './logins';
 import { Ports } from './ports';
 
 const CHANGES = ofModule('web');
+/** The role that everybody of the household has at least. */
+const FAMILY = 'guest';
 
 interface Rule {
   logins: string[];
@@ -33,6 +34,9 @@ interface Site {
   allow?: Rule;
 }
 
+/** Of a stack that is stopped, or that has a web port and no labels. */
+type Unserved = Pick<Site, 'id' | 'stack' | 'allow'>;
+
 type Who = 'everybody' | 'people' | 'some';
 
 export default function AccessCard({ stack }: { stack: string }) {
@@ -43,9 +47,12 @@ export default function AccessCard({ stack }: { stack: string }) {
 
 function Sites({ stack }: { stack: string }) {
   const t = access();
-  const live = useLive<{ sites: Site[] }>('/v1/modules/web/sites', CHANGES);
-  const [invited, show] = useState<UserInvited>();
-  const sites = live.value?.sites.filter((site) => site.stack === stack) ?? [];
+  const live = useLive<{ sites: Site[]; unserved: Unserved[] }>('/v1/modules/web/sites', CHANGES);
+  const [invited, show] = useState<Invitation>();
+  const unserved = (live.value?.unserved ?? []).map(
+    (site): Site => ({ ...site, title: stack, url: '', around: !site.allow }),
+  );
+  const sites = [...(live.value?.sites ?? []), ...unserved].filter((site) => site.stack === stack);
   if (sites.length === 0) return null;
   return (
     <Card title={t.title}>
@@ -62,8 +69,9 @@ function Sites({ stack }: { stack: string }) {
 
 /** Once its port is closed, the proxy is the only way in: by name, or on the home network. */
 async function requireName(site?: Site) {
-  if (!site?.around || (await opens(site.url))) return;
-  if ((await get<{ home?: string }>('/v1/modules/web/certificate')).home) return;
+  if (!site?.around) return;
+  const proxy = await get<{ url: string; home?: string }>('/v1/modules/web/certificate');
+  if (proxy.home || (await opens(site.url || proxy.url))) return;
   const t = access();
   if (!(await ask(t.atHome, t.atHomeHow, t.atHome))) throw t.lockedOut;
   await enable('web', { home: { enabled: true } });
@@ -117,17 +125,18 @@ function whoOf(rule?: Rule): Who {
   return rule.logins.length + rule.groups.length === 0 ? 'people' : 'some';
 }
 
-function Access({ site, show }: { site: Site; show: (invited: UserInvited) => void }) {
+function Access({ site, show }: { site: Site; show: (invited: Invitation) => void }) {
   const t = access();
   const admin = useMay('admin');
   const form = useRef<HTMLFormElement>(null);
   const [who, setWho] = useState(whoOf(site.allow));
-  const person = usePerson();
   const shown = useOpens(site.home && site.url) ? site.url : (site.home ?? site.url);
   // Its port could not be closed while other work on it goes on.
   const mustWait = useWorkOn(site.stack!).length > 0 && !site.allow && site.around === true;
+  const hasFamily = whoOf(site.allow) === 'people' || site.allow?.groups.includes(FAMILY);
+  const groups = site.allow?.groups.filter((group) => group !== FAMILY) ?? [];
   const friend = useRef<HTMLInputElement>(null);
-  const save = async (...more: string[]) => {
+  const save = async () => {
     const given = new FormData(form.current!);
     const lines = (name: string) =>
       given
@@ -136,8 +145,8 @@ function Access({ site, show }: { site: Site; show: (invited: UserInvited) => vo
         .map((word) => word.trim())
         .filter(Boolean);
     const rule = {
-      logins: [...new Set([...lines('logins'), ...more])],
-      groups: lines('groups'),
+      logins: [...new Set(lines('logins'))],
+      groups: [...new Set(lines('groups'))],
     };
     if (who === 'some' && whoOf(rule) === 'people') {
       throw t.nobody;
@@ -148,26 +157,19 @@ function Access({ site, show }: { site: Site; show: (invited: UserInvited) => vo
     toast(t.saved);
     await followPorts(site.stack!);
   };
-  /** The friend gets an account whose password nobody knows, and chooses one by the link. */
   const inviteFriend = async () => {
     if (!friend.current!.reportValidity()) return;
-    const login = username(friend.current!.value);
-    if (!site.allow) await requireName(site);
-    // The account gets a number if that login is or was somebody else's.
-    const { name } = await call<{ name: string }>('POST', '/v1/users', {
-      name: login,
-      role: 'guest',
-      password: crypto.getRandomValues(new Uint32Array(4)).join('-'),
+    const at = path`/v1/modules/web/sites/${site.id}/friends`;
+    const added = await call<Pick<UserInvited, 'login' | 'code' | 'expires'>>('POST', at, {
+      name: friend.current!.value,
     });
-    await call('PUT', path`/v1/users/${name}/friend`, { friend: true });
-    const invited = await invite({ login });
-    await save(person.login, name);
-    show(invited);
+    if (added.code) show({ ...added, role: 'guest' });
+    else toast(t.saved);
   };
   return (
     <form class="narrow" noValidate ref={form} onSubmit={(event) => event.preventDefault()}>
       {site.closed && <p class="remedy">{t.closed}</p>}
-      <Field label={site.title} hint={<a href={shown}>{shown}</a>}>
+      <Field label={site.title} hint={shown && <a href={shown}>{shown}</a>}>
         <select
           value={who}
           disabled={!admin}
@@ -180,16 +182,21 @@ function Access({ site, show }: { site: Site; show: (invited: UserInvited) => vo
       </Field>
       {who === 'some' && (
         <>
+          <label class="tick">
+            <input
+              type="checkbox"
+              name="groups"
+              value={FAMILY}
+              disabled={!admin}
+              defaultChecked={hasFamily}
+            />
+            {t.people}
+          </label>
           <Logins listed={site.closed ? [] : (site.allow?.logins ?? [])} />
-          <details class="field" open={(site.allow?.groups.length ?? 0) > 0}>
+          <details class="field" open={groups.length > 0}>
             <summary>{t.groups}</summary>
             <Field label={t.groups} hint={t.groupsHint}>
-              <textarea
-                name="groups"
-                rows={2}
-                disabled={!admin}
-                defaultValue={site.allow?.groups.join('\n')}
-              />
+              <textarea name="groups" rows={2} disabled={!admin} defaultValue={groups.join('\n')} />
             </Field>
           </details>
         </>
@@ -201,7 +208,7 @@ function Access({ site, show }: { site: Site; show: (invited: UserInvited) => vo
           {t.save}
         </Button>
       )}
-      {admin && who === 'some' && (
+      {admin && site.allow && (
         <div class="spaced">
           <Field label={t.friend} hint={t.friendHint}>
             <input ref={friend} required autocapitalize="none" />

@@ -57,7 +57,10 @@ describe('apps', { skip: IMAGE ? false : 'needs a container engine' }, () => {
   // The engine's network has nothing but loopback.
   it('say once that the box has no Internet', async () => {
     const t = words('ca');
-    await stage.attic.call('POST', '/v1/apps/static-site/install', { catalogue: 'cloudy' });
+    await stage.attic.call('POST', '/v1/apps/static-site/install', {
+      catalogue: 'cloudy',
+      audience: 'everybody',
+    });
     await workOver();
     const page = await open({ locale: 'ca', size: 'phone' });
     await page.locator('.apps').getByText(t.overview.notInstalled).click();

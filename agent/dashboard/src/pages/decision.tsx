@@ -17,6 +17,8 @@ export function useCheck() {
   const [plan, setPlan] = useState<Plan>();
   const [answers, setAnswers] = useState<Answers>({ variables: {}, allow: [] });
   const judged = useRef('');
+  /** The plan of the last check, for its caller, which has no later render to wait for. */
+  const last = useRef<Plan>();
   /** Returns the answers with which the files are allowed; what other files needed is none. */
   const check = async (
     name: string,
@@ -33,11 +35,12 @@ export function useCheck() {
       ...(swarm && { swarm }),
     });
     judged.current = JSON.stringify(files);
+    last.current = found;
     setPlan(found);
     setAnswers(given);
     return found.allowed ? given : undefined;
   };
-  return { plan, answers, setAnswers, check };
+  return { plan, answers, setAnswers, check, last };
 }
 
 /** The questions of a plan; those that were answered stay, so that one can think again. */

@@ -1,7 +1,6 @@
 /** Installs an app. It asks who the app is for; all that has a default is under Advanced. */
 import { useRef, useState } from 'preact/hooks';
 import { path } from '../api';
-import { begin } from '../jobs';
 import { plain } from '../plain';
 import { useOpens, useOwnUrl } from '../probe';
 import { onwards } from '../router';
@@ -11,10 +10,9 @@ import { Button, Card, Field } from '../ui';
 import { Way } from '../ui/way';
 import { AppControl, AppWarnings, filledIn } from './appform';
 import { apps } from './apps.lang';
+import { create, type Audience } from './creation';
 import { Allowance } from './decision';
 import { enable } from './needs';
-
-type Audience = 'household' | 'me' | 'everybody';
 
 /** `catalogue` is where it was found: what is on a stick may be of another. */
 export function Install({ app, catalogue }: { app: App; catalogue: string }) {
@@ -41,7 +39,7 @@ export function Install({ app, catalogue }: { app: App; catalogue: string }) {
       if (type === 'port' && values[name] === usual) delete values[name];
     if (audience !== 'everybody' && !opensNames && !app.home)
       await enable('web', { home: { enabled: true } });
-    const job = await begin('POST', path`/v1/apps/${app.id}/install`, {
+    const job = await create(path`/v1/apps/${app.id}/install`, {
       catalogue,
       ...(name.current!.value ? { name: name.current!.value } : {}),
       values,
@@ -49,7 +47,7 @@ export function Install({ app, catalogue }: { app: App; catalogue: string }) {
       by_door: opensNames && wantsDoor,
       ...(allow.length ? { allow } : {}),
     });
-    go('stacks', 'of', job.object);
+    if (job) go('stacks', 'of', job.object);
   };
   const choice = (audience: Audience, word: string, first = false) => (
     <Button
@@ -88,7 +86,7 @@ export function Install({ app, catalogue }: { app: App; catalogue: string }) {
             <p class="dim">{t.everybodyHow}</p>
           </fieldset>
         ) : (
-          choice('everybody', t.install, true)
+          choice('everybody', hasSite ? t.forEverybody : t.install, true)
         )}
         {app.node_login !== undefined && <p>{app.node_login ? t.nodeLogin : t.ownLogin}</p>}
         {app.notes.map((note) => (

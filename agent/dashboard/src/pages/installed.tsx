@@ -17,7 +17,7 @@ export function InstalledPage({ place }: { place: Place }) {
 function Access({ name }: { name: string }) {
   const live = useInstalled();
   const app = live.value?.installed.find((one) => one.name === name);
-  if (!app || app.install_failed || !(app.url || app.address || app.login)) return null;
+  if (!app || app.install_failed || !(app.url || app.home || app.address || app.login)) return null;
   return (
     <div class="access row">
       <Entrance app={app} />

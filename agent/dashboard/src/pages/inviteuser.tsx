@@ -25,7 +25,9 @@ function useHome(wanted: boolean): { home: string | undefined } | undefined {
   return !wanted || value || error ? { home: certificate.value?.home } : undefined;
 }
 
-type InvitedProps = { invited: UserInvited; page?: string | undefined };
+export type Invitation = Omit<UserInvited, 'id' | 'created'>;
+
+type InvitedProps = { invited: Invitation; page?: string | undefined };
 
 /** What is sent to them, or read out. `page` is where it opens, if not at this address. */
 export function Invited(props: InvitedProps) {

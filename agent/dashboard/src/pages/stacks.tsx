@@ -1,32 +1,20 @@
 /** Everything that runs in containers here: stacks, single containers, images and volumes. */
-import { useRef, useState } from 'preact/hooks';
-import { common } from '../common.lang';
-import { begin } from '../jobs';
 import { useLive } from '../live';
 import { briefly } from '../offline';
-import { link, onwards, type Place } from '../router';
+import { link, type Place } from '../router';
 import { said } from '../said';
 import { useMay } from '../session';
 import type { Engine, Stack } from '../types';
-import { Await, Button, Card, Empty, Failure, Field, Page, State, Tabs, wordOf } from '../ui';
+import { Await, Empty, Failure, Page, State, Tabs, wordOf } from '../ui';
 import { apps } from './apps.lang';
 import { ContainerPage, Containers } from './container';
 import { containers } from './containers.lang';
 import { Images, Volumes } from './images';
-import { Decision, useCheck } from './decision';
 import { stateWord, useInstalled } from './myapps';
+import { NewStack } from './newstack';
 import { Picture } from '../ui/tile';
 import { overview } from './overview.lang';
 import { StackPage } from './stack';
-import { Refusals } from './stackfiles';
-
-const EXAMPLE = `services:
-  web:
-    image: nginx:stable
-    ports:
-      - "8080:80"
-    restart: unless-stopped
-`;
 
 export function Stacks({ place }: { place: Place }) {
   const t = containers();
@@ -123,67 +111,5 @@ function All() {
         }
       </Await>
     </>
-  );
-}
-
-function NewStack({ swarm }: { swarm: boolean }) {
-  const t = containers();
-  const name = useRef<HTMLInputElement>(null);
-  const [text, setText] = useState(EXAMPLE);
-  const [shared, share] = useState(false);
-  const decision = useCheck();
-  const files = { 'compose.yaml': text };
-  const check = async () =>
-    name.current!.reportValidity()
-      ? decision.check(name.current!.value, files, shared)
-      : Promise.resolve(undefined);
-  const make = async () => {
-    const go = onwards();
-    const answers = await check();
-    if (!answers) return;
-    const job = await begin('POST', '/v1/stacks', {
-      name: name.current!.value,
-      files,
-      ...answers,
-      ...(shared && { swarm: true }),
-    });
-    go('stacks', 'of', job.object);
-  };
-  return (
-    <Card title={t.make} wide>
-      <Field label={t.stackName}>
-        <input ref={name} required pattern="[a-z0-9][a-z0-9_\-]{0,62}" autocapitalize="none" />
-      </Field>
-      <Field label={t.files}>
-        <textarea
-          class="code"
-          rows={16}
-          spellcheck={false}
-          value={text}
-          onInput={(event) => setText(event.currentTarget.value)}
-        />
-      </Field>
-      {swarm && (
-        <label class="tick">
-          <input
-            type="checkbox"
-            checked={shared}
-            onChange={(event) => share(event.currentTarget.checked)}
-          />
-          {t.inSwarm}
-        </label>
-      )}
-      <Refusals found={decision.plan?.refusals} files={files} />
-      <Decision {...decision} />
-      <div class="row end">
-        <a class="button" href={link('stacks')}>
-          {common().cancel}
-        </a>
-        <Button onClick={check}>{t.check}</Button>
-        <Button kind="primary" onClick={make}>
-          {t.saveStack}
-        </Button>
-      </div>
-    </Card>
   );
 }

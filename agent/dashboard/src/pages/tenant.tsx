@@ -11,6 +11,7 @@ import type { App, AppSummary, HostingStatus } from '../types';
 import { ask, Await, Back, BelowHead, Button, Card, Field, Fold, Page, toast, wordOf } from '../ui';
 import { Picture } from '../ui/tile';
 import { AppControl, AppWarnings, filledIn } from './appform';
+import { create } from './creation';
 import { AppIcon } from './appicon';
 import { hosting } from './hosting.lang';
 import { Bring, Form, Hosts, NameField, stackName, Terms, Usage, useHosting } from './hostingparts';
@@ -165,11 +166,11 @@ function Install({ catalogue, id }: { catalogue: string; id: string }) {
   const fields = live.value?.fields.filter((field) => field.type !== 'port') ?? [];
   const send = async (_: FormData, form: HTMLFormElement) => {
     const go = onwards();
-    const job = await begin('POST', path`/v1/apps/${id}/install`, {
+    const job = await create(path`/v1/apps/${id}/install`, {
       catalogue,
       values: filledIn(form, fields),
     });
-    go('stacks', 'of', job.object);
+    if (job) go('stacks', 'of', job.object);
   };
   return (
     <Await live={live}>

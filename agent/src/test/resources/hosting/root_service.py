@@ -1,4 +1,7 @@
-"""Runs the real root service for a test's own Docker, without systemd: root_service.py ROOT DOCKER_SOCKET"""
+"""Runs the real root service for a test's own Docker, without systemd:
+
+root_service.py ROOT DOCKER_SOCKET [--no-box-care]
+"""
 import importlib
 import socket
 import sys
@@ -12,6 +15,17 @@ root = Path(sys.argv[1])
 vars(service).update(STATE=root / "run")
 vars(sys.modules["cloudy_box.system"]).update(STATE=root / "var/lib/cloudy-box")
 vars(service.tenants).update(HOME=root / "var/lib/cloudy-tenants", DOCKER=Path(sys.argv[2]))
-with socket.create_server(str(root / "run/cloudy-box.sock"), family=socket.AF_UNIX) as server:
-    while True:
-        threading.Thread(target=service.serve, args=[server.accept()[0]]).start()
+
+
+def listen(name: str, only: str) -> None:
+    with socket.create_server(str(root / "run" / name), family=socket.AF_UNIX) as server:
+        while True:
+            threading.Thread(target=service.serve, args=[server.accept()[0], only]).start()
+
+
+(root / "usr/bin").mkdir(parents=True, exist_ok=True)
+(root / "usr/bin/python3").touch()
+(root / "run/cloudy-firewall.sock").unlink(missing_ok=True)
+if "--no-box-care" not in sys.argv:
+    threading.Thread(target=listen, args=["cloudy-box.sock", ""]).start()
+listen("cloudy-firewall.sock", "private-networks")

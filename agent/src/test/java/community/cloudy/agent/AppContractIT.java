@@ -168,7 +168,7 @@ final class AppContractIT {
 
   private static String install(String id, String more) throws IOException {
     publish(id, "1.0", "1.0", more);
-    return node.cloudy("app install " + id + " --catalogue near");
+    return node.cloudy("app install " + id + " --catalogue near --for everybody");
   }
 
   private static String byPort(String id) throws Exception {
@@ -204,10 +204,9 @@ final class AppContractIT {
   }
 
   @Test
-  void anAppForTheHouseholdIsPrivateFromTheStartAndTheInstallersUntilItHasItsAdmin()
-      throws Exception {
+  void anAppIsPrivateFromTheStartByDefaultAndTheInstallersUntilItHasItsAdmin() throws Exception {
     publish("kin", "1.0", "1.0", "claim: true");
-    node.cloudy("app install kin --catalogue near --for household");
+    node.cloudy("app install kin --catalogue near");
     assertThat(node.browser().get(url("kin")))
         .contains("/.cloudy/login")
         .doesNotContain("Notes at");
@@ -215,7 +214,7 @@ final class AppContractIT {
 
     node.cloudy("app open kin");
 
-    assertThat(node.cloudy("web allow kin")).contains("tenants").doesNotContain("admin");
+    assertThat(node.cloudy("web allow kin")).contains("The household").doesNotContain("admin");
     assertThatThrownBy(() -> byPort("kin")).hasMessageContaining("Failed to connect");
 
     node.cloudy("app update kin --no-backup --set HTTP_PORT=18095");
@@ -231,18 +230,20 @@ final class AppContractIT {
 
     node.cloudy("stack down kin");
     publish("other", "1.0", "1.0", "");
-    assertThat(node.tries("app install other --catalogue near --set HTTP_PORT=18095").output())
+    assertThat(
+            node.tries("app install other --catalogue near --for everybody --set HTTP_PORT=18095")
+                .output())
         .contains("HTTP_PORT", "18095");
     node.cloudy("stack rm kin");
     publish("kin", "1.0", "1.0", "claim: true");
-    assertThat(node.cloudy("app install kin --catalogue near --for me"))
+    assertThat(node.cloudy("app install kin --catalogue near --for me --reuse"))
         .contains("have an access rule");
   }
 
   @Test
   void aPatchReleaseComesWithoutANewTemplateAndALaterTemplateKeepsIt() throws Exception {
     publish("patch", "5.0.1-1", "5.0.1", "");
-    node.cloudy("app install patch --catalogue near");
+    node.cloudy("app install patch --catalogue near --for everybody");
 
     assertThat(node.cloudy("app update patch --no-backup")).contains("5.0.1-1+p2");
 
@@ -283,7 +284,7 @@ final class AppContractIT {
     push("6.0.1", own, "/bin");
     push("6.0.2", own, "/nowhere");
     publish("broken", "6.0.1-1", "6.0.1", "");
-    node.cloudy("app install broken --catalogue near");
+    node.cloudy("app install broken --catalogue near --for everybody");
     assertThat(node.tries("app update broken").output()).contains("pad:6.0.2", "exited");
     push("6.0.3", own, "/bin");
     push("6.0.4", "s390x", "/bin");
@@ -300,7 +301,7 @@ final class AppContractIT {
   @Test
   void theJobOfASecondInstanceNamesThatAndNotTheFirst() throws Exception {
     install("twin", "multi_instance: true");
-    node.cloudy("app install twin --catalogue near");
+    node.cloudy("app install twin --catalogue near --for everybody");
     assertThat(new Bash(folder).said("curl -sS --unix-socket sock http://localhost/v1/jobs"))
         .contains("\"action\":\"app.install\",\"object\":\"twin-2\"");
   }
@@ -328,7 +329,7 @@ final class AppContractIT {
     assertThat(node.tries("app by-door made").output()).contains("is still open");
     node.cloudy("stack rm made");
     Exec.run("rm", "-r", folder + "/state/stacks/.removed");
-    assertThat(node.tries("app install made --catalogue near").output())
+    assertThat(node.tries("app install made --catalogue near --reuse").output())
         .contains("old values of: DB_PASSWORD");
   }
 
@@ -338,7 +339,9 @@ final class AppContractIT {
     node.publish("near", List.of(Map.of("app.yaml", DOOR_METADATA, "compose.yaml", compose)));
     assertThat(node.cloudy("app show pad --catalogue near"))
         .contains("People log in with their account on this node (single sign-on).");
-    assertThat(node.cloudy("app install pad --catalogue near --by-door --set HTTP_PORT=18090"))
+    assertThat(
+            node.cloudy(
+                "app install pad --catalogue near --for everybody --by-door --set HTTP_PORT=18090"))
         .contains("The app runs as the stack pad.");
     String port = "http://10.9.8.7:18090/";
     eventually(() -> showsItsClient(url("pad")));
@@ -505,7 +508,7 @@ final class AppContractIT {
     node.cloudy("catalogue add " + app.getParent() + " --name theirs");
     assertThat(node.cloudy("app show wizard --catalogue theirs")).contains("installed as private");
 
-    assertThat(node.cloudy("app install wizard --catalogue theirs"))
+    assertThat(node.cloudy("app install wizard --catalogue theirs --for everybody"))
         .contains("cloudy app open wizard");
     for (String port : ports) {
       assertThatThrownBy(() -> node.browser().get(port)).hasMessageContaining("Failed to connect");
@@ -522,9 +525,11 @@ final class AppContractIT {
   @Test
   void twoInstallationsAtOnceChooseDifferentPorts() throws Exception {
     publish("twin", "1.0", "1.0", "");
-    var first = new FutureTask<>(() -> node.cloudy("app install twin --catalogue near --name one"));
+    var first =
+        new FutureTask<>(
+            () -> node.cloudy("app install twin --catalogue near --for everybody --name one"));
     new Thread(first).start();
-    node.cloudy("app install twin --catalogue near --name two");
+    node.cloudy("app install twin --catalogue near --for everybody --name two");
     first.get();
 
     for (int port : List.of(port("twin"), port("twin") + 1)) {
@@ -548,7 +553,7 @@ final class AppContractIT {
                 "")));
 
     assertThat(node.cloudy("app show huge --catalogue near")).contains("needs 1024000 MiB");
-    assertThat(node.tries("app install huge --catalogue near").output())
+    assertThat(node.tries("app install huge --catalogue near --for everybody").output())
         .contains("needs 1024000 MiB");
     assertThat(node.cloudy("stack ls")).doesNotContain("huge");
   }

@@ -142,7 +142,9 @@ final class HostingIT {
             assertThat(node.browser().get("http://" + HostingNode.ADDRESS + ":8099/"))
                 .contains("Host it at attic"));
     host.onPhone("install", "maria", Slapd.PASSWORD, folder);
-    new AppUser(node, "dokuwiki", WIKI).write("firstword");
+    assertThat(maria.cloudy("web allow " + WIKI)).contains("These may open", "maria");
+    maria.cloudy("web allow " + WIKI + " --everybody");
+    eventually(() -> new AppUser(node, "dokuwiki", WIKI).write("firstword"));
     assertThat(maria.cloudy("app login " + WIKI)).contains(node.password(WIKI));
     assertThat(get(maria, "/v1/backup-schedules").toString()).contains(WIKI);
     assertThat(maria.refused("app install dokuwiki --catalogue garden"))
@@ -172,7 +174,7 @@ final class HostingIT {
     assertThat(node.tries("stack grant joan-site privileged").output())
         .contains("belongs to a tenant");
     joan.cloudy("stack create joan-site -f " + file(SITE));
-    joan.cloudy("app install dokuwiki --catalogue garden");
+    joan.cloudy("app install dokuwiki --catalogue garden --for everybody");
     assertAllAnswer();
   }
 

@@ -131,6 +131,70 @@ final class PrivateStackIT {
     assertThat(openPorts()).containsExactly(18080, 18443);
   }
 
+  @Test
+  void aPastedFileIsPrivateWithoutLabelsAndItsSuccessorInheritsNothingUnasked() throws Exception {
+    startWithDoor();
+    addPeople();
+    Path pasted = file("web", "18080:80", "");
+    run("stack create photos --for household -f " + pasted);
+    assertThat(openPorts()).isEmpty();
+    opensFor("photos", "joan", "maria");
+
+    String friend =
+        api("/modules/web/sites/container-photos-web/friends --json '{\"name\":\"Pau\"}'");
+    assertThat(friend).contains("\"login\":\"pau\"", "\"code\"");
+    addDevice("pau");
+    opensFor("photos", "joan", "maria", "pau");
+
+    run("web allow photos --everybody");
+    assertThat(openPorts()).containsExactly(18080);
+    run("web allow photos maria");
+    assertThat(openPorts()).isEmpty();
+    opensFor("photos", "maria");
+
+    run("stack rm photos");
+    assertThat(node.run("stack", "create", "photos", "-f", pasted.toString()).output())
+        .contains("was removed", "--reuse");
+    assertThat(engine.docker("ps", "-aq")).isBlank();
+    run("stack create photos --reuse -f " + pasted);
+    assertThat(openPorts()).isEmpty();
+    opensFor("photos", "maria");
+
+    run("stack rm --data --no-backup photos");
+    run("stack create photos -f " + pasted);
+    assertThat(openPorts()).containsExactly(18080);
+  }
+
+  @Test
+  void whatCannotBeClosedIsNotCalledPrivate() throws Exception {
+    startWithDoor();
+    Path game = file("game", "30000:30000/udp", "");
+    assertThat(node.run("stack", "create", "game", "--for", "me", "-f", game.toString()).output())
+        .contains("cannot be private", "no web port");
+    assertThat(engine.docker("ps", "-aq")).isBlank();
+
+    engine.docker(
+        "run",
+        "-d",
+        "--name",
+        "foreign",
+        "-p",
+        "18080:80",
+        "-l",
+        "cloudy.service.type=album",
+        "-l",
+        "cloudy.service.name=foreign",
+        "-l",
+        "cloudy.service.path=/",
+        Dockerd.BUSYBOX,
+        "httpd",
+        "-f");
+    await().atMost(SOON).until(() -> node.run("web", "allow", "foreign").exit() == 0);
+    assertThat(node.run("web", "allow", "foreign", "--people").output())
+        .contains("cannot be private", "--keep-open");
+    assertThat(run("web allow foreign --people --keep-open")).contains("The household");
+  }
+
   private void anEarlierReleasesPortsStayOpenAndAreReported() throws Exception {
     run("stack ports photos --open all");
     await().atMost(SOON).until(() -> isForGuests().equals(List.of(false)));
@@ -357,14 +421,18 @@ final class PrivateStackIT {
   private void addPeople() throws Exception {
     for (String name : List.of("joan", "maria")) {
       run("user add " + name + " --password-file " + folder + "/password");
-      devices.put(
-          name,
-          run("device add " + name + " phone")
-              .lines()
-              .filter(it -> it.matches("\\S{20,}"))
-              .findFirst()
-              .orElseThrow());
+      addDevice(name);
     }
+  }
+
+  private void addDevice(String login) throws Exception {
+    devices.put(
+        login,
+        run("device add " + login + " phone")
+            .lines()
+            .filter(it -> it.matches("\\S{20,}"))
+            .findFirst()
+            .orElseThrow());
   }
 
   private String makePrivateAfterABackup() throws Exception {
@@ -408,7 +476,8 @@ final class PrivateStackIT {
                         "-B",
                         "src/test/resources/hosting/root_service.py",
                         folder.toString(),
-                        engine.socket().toString()))
+                        engine.socket().toString(),
+                        "--no-box-care"))
             .redirectError(folder.resolve("root.log").toFile())
             .start();
     await().atMost(SOON).until(() -> !api("/doctor").contains("containers-exposed"));

@@ -146,7 +146,7 @@ final class RealAppsIT {
   }
 
   private void install(AppUser user) throws Exception {
-    String said = node.cloudy("app install " + user.app() + answers(user.app()));
+    String said = node.cloudy("app install --for everybody " + user.app() + answers(user.app()));
     if (user.app().equals("baikal")) {
       node.cloudy("app open baikal");
     } else {
@@ -198,7 +198,7 @@ final class RealAppsIT {
     }
 
     node.cloudy("stack rm " + stack);
-    assertThat(node.cloudy("app install " + stack)).contains("were kept");
+    assertThat(node.cloudy("app install --for everybody --reuse " + stack)).contains("were kept");
     eventually(() -> user.assertHas("firstword", "secureword"));
     user.write("lastword");
     user.assertHas("firstword", "secureword", "lastword");

@@ -54,7 +54,7 @@ final class ReleasedAppsTrial {
     publish(
         PackagedImages.files(
             AppFolder.read(Path.of("../containers/src/test/resources/released-apps", released))));
-    node.cloudy("app install " + id + " --catalogue old" + RealAppsIT.answers(id));
+    node.cloudy("app install " + id + " --catalogue old --for everybody" + RealAppsIT.answers(id));
   }
 
   private static void publish(Map<String, String> files) throws Exception {

@@ -5,6 +5,7 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.base.TaskQueue;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -307,13 +309,32 @@ public final class AccountService implements AutoCloseable {
 
   /** Adds a local user. If the name is or was somebody else's, their login gets a number. */
   public Account add(String typed, Role role, Secret password) {
+    return add(typed, name -> create(name, role, password));
+  }
+
+  private Account add(String typed, Function<String, Account> create) {
     String name = AccountNames.username(typed);
     if (LocalUsers.isName(name)) {
       ldap.ifPresent(accounts -> accounts.findIfReachable(new LoginName(name)));
     }
-    Account account = create(name, role, password);
+    Account account = create.apply(name);
     profiles.begin(account.login(), typed.equals(name) ? "" : typed, "");
     return account;
+  }
+
+  /** Adds a local friend with a password that nobody knows. They are at no moment of the family. */
+  public Account addFriend(String typed) {
+    return add(
+        typed,
+        name -> {
+          synchronized (registry) {
+            if (LocalUsers.isName(name) && registry.local(name).isEmpty()) {
+              family().set(registry.freeLogin(name), false);
+              registry.save();
+            }
+            return create(name, Role.GUEST, Opaque.next("", new SecureRandom()));
+          }
+        });
   }
 
   private Account create(String name, Role role, Secret password) {

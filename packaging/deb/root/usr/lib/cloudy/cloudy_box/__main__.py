@@ -1,4 +1,4 @@
-"""The commands that systemd and root run. The agent reaches only `serve`."""
+"""The commands that systemd and root run. The agent reaches only `serve` and `firewall-serve`."""
 import json
 import socket
 import sys
@@ -58,6 +58,7 @@ COMMANDS: dict[str, Callable[[], object]] = {
     "enable": enable, "disable": disable, "complete": complete, "revert": revert,
     "check": check, "firewall": private_firewall.restore,
     "serve": lambda: service.serve(socket.socket(fileno=0)),
+    "firewall-serve": lambda: service.serve(socket.socket(fileno=0), only="private-networks"),
     "paths": sandbox.listing, "paths-apply": sandbox.apply, "paths-watch": sandbox.watch,
     "paths-suspend": sandbox.suspend, "paths-resume": sandbox.resume}
 WITH_PATH: dict[str, Callable[[str], object]] = {

@@ -12,7 +12,8 @@ CHAINS = {"FORWARD": "CLOUDY-PRIVATE"}
 
 
 def apply(networks: list[str]) -> None:
-    entering = [f"-o br-{network} ! -i br-{network} -m conntrack" for network in networks]
+    bridges = [it if it == "docker0" else f"br-{it}" for it in networks]
+    entering = [f"-o {bridge} ! -i {bridge} -m conntrack" for bridge in bridges]
     direct = [f"{it} ! --ctstate DNAT,ESTABLISHED,RELATED -j DROP" for it in entering]
     # Docker also translates what a neighbour addresses to the box's loopback.
     loopback = [f"{it} --ctorigdst 127.0.0.0/8 -j DROP" for it in entering]
@@ -22,7 +23,7 @@ def apply(networks: list[str]) -> None:
 
 
 def protect(networks: str) -> None:
-    """Takes the short ids of all such networks, with commas between them, or "none"."""
+    """Takes the short ids of all such networks, or docker0, with commas between them; or "none"."""
     wanted = {"networks": [] if networks == "none" else networks.split(",")}
     apply(wanted["networks"])
     if load("private-networks") != wanted:

@@ -18,6 +18,7 @@ START_SECONDS = 60
 MAX_REQUEST = 8192
 NAME = r"[a-z][a-z0-9-]{0,31}"
 NUMBER = r"[0-9]{1,8}"
+BRIDGE = r"([0-9a-f]{12}|docker0)"
 ZONE = r"[A-Z][A-Za-z0-9_+-]{0,31}(/[A-Za-z0-9_+-]{1,32}){0,2}"
 # `cloudy restore` would also take a folder or an rclone remote.
 HOST_AND_PORT = r"(?!rclone:)([A-Za-z0-9.-]{1,253}|\[[0-9a-fA-F:]{2,45}\]):[0-9]{1,5}"
@@ -26,7 +27,7 @@ HOST_AND_PORT = r"(?!rclone:)([A-Za-z0-9.-]{1,253}|\[[0-9a-fA-F:]{2,45}\]):[0-9]
 Actions = dict[str, tuple[Callable[..., Deferred | None], dict[str, str | type[bool]]]]
 # These have a lock of their own: an app's start must not wait for an installation.
 APP_ACTIONS: Actions = {
-    "private-networks": (private_firewall.protect, {"networks": r"none|[0-9a-f]{12}(,[0-9a-f]{12})*"}),
+    "private-networks": (private_firewall.protect, {"networks": f"none|{BRIDGE}(,{BRIDGE})*"}),
     "tenant-check": (tenants.check, {}),
     "tenant-mount": (tenants.mount, {"tenant": NUMBER, "mebibytes": NUMBER}),
     "tenant-grow": (tenants.grow, {"tenant": NUMBER, "mebibytes": NUMBER}),
@@ -128,7 +129,8 @@ def perform(connection: socket.socket, action: str, arguments: list[object]) -> 
             raise
 
 
-def serve(connection: socket.socket) -> None:
+def serve(connection: socket.socket, only: str = "") -> None:
+    """`only` is the one action of a socket that is open without box care."""
     pid, uid, _ = struct.unpack("iII", connection.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, 12))
     facts: Json = {"pid": pid, "uid": uid}
     try:
@@ -139,6 +141,8 @@ def serve(connection: socket.socket) -> None:
         if uid != 0 and not is_agent(pid):
             raise Refused("caller")
         action, arguments = parse(line)
+        if only and action != only:
+            raise Refused("bad-request", "action")
         if action == "status":
             answer(connection, {"updates": packages.status(), "disks": disks.status(),
                                 "network": address.status()})

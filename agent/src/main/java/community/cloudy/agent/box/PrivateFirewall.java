@@ -77,11 +77,11 @@ public final class PrivateFirewall implements EngineListener, AutoCloseable {
         .toList();
   }
 
-  /** Renews the rules now and then, after a failure, and when box care was turned on. */
+  /** Renews the rules now and then, after a failure, and when the root service comes or goes. */
   public void poll() {
     worker.execute(
         () -> {
-          if (--pollsLeft <= 0 || wasOn != root.isOn()) {
+          if (--pollsLeft <= 0 || wasOn != root.hasFirewall()) {
             applied = Optional.empty();
             updateSoon();
           }
@@ -113,9 +113,22 @@ public final class PrivateFirewall implements EngineListener, AutoCloseable {
       Map<String, StackAccess> rules = privateStacks();
       Set<String> names = rules.keySet();
       List<Network> networks = names.isEmpty() ? List.of() : engine.networks().list();
-      List<Network> own = networks.stream().filter(it -> isBridgeOf(names, it)).toList();
-      Optional<Message> failure = protect(own);
       List<Container> containers = names.isEmpty() ? List.of() : containers();
+      List<Network> used =
+          reachable(
+              containers.stream()
+                  .filter(it -> names.stream().anyMatch(name -> isOf(name, it)))
+                  .toList(),
+              networks);
+      List<Network> own =
+          networks.stream()
+              .filter(
+                  it ->
+                      used.contains(it)
+                          || names.contains(it.labels().getOrDefault(ComposeLabels.PROJECT, "")))
+              .filter(it -> bridge(it).isPresent())
+              .toList();
+      Optional<Message> failure = protect(own);
       List<Exposed> found = new ArrayList<>();
       rules.forEach(
           (stack, access) -> {
@@ -174,11 +187,15 @@ public final class PrivateFirewall implements EngineListener, AutoCloseable {
     return container.labels().getOrDefault(ComposeLabels.PROJECT, container.name()).equals(stack);
   }
 
-  /** A bridge with a name of the owner's choice may be the LAN's. */
-  private static boolean isBridgeOf(Set<String> stacks, Network network) {
-    return stacks.contains(network.labels().getOrDefault(ComposeLabels.PROJECT, ""))
-        && network.driver().equals("bridge")
-        && !network.options().containsKey("com.docker.network.bridge.name");
+  /**
+   * Returns how the root service names it. A bridge with a name of the owner's choice may be the
+   * LAN's.
+   */
+  private static Optional<String> bridge(Network network) {
+    String name = network.options().getOrDefault("com.docker.network.bridge.name", "");
+    return Optional.of(name.isEmpty() ? network.id().substring(0, 12) : name)
+        .filter(
+            any -> network.driver().equals("bridge") && (name.isEmpty() || name.equals("docker0")));
   }
 
   /** Returns the networks in which a stack has addresses that Docker lets others reach. */
@@ -191,16 +208,16 @@ public final class PrivateFirewall implements EngineListener, AutoCloseable {
 
   /** Returns why the rules are not in force, if so. */
   private Optional<Message> protect(List<Network> networks) {
-    List<String> ids = networks.stream().map(it -> it.id().substring(0, 12)).sorted().toList();
+    List<String> ids = networks.stream().flatMap(it -> bridge(it).stream()).sorted().toList();
     if (applied.equals(Optional.of(ids))) {
       return Optional.empty();
     }
-    wasOn = root.isOn();
+    wasOn = root.hasFirewall();
     pollsLeft = POLLS_UNTIL_RENEWAL;
     try {
       // The firewall of a box without private stacks is left alone.
       if (!ids.isEmpty() || !root.state(ACTION).path("networks").isEmpty()) {
-        root.ask(
+        root.askFirewall(
             Json.object()
                 .put("action", ACTION)
                 .put("networks", ids.isEmpty() ? "none" : String.join(",", ids)));

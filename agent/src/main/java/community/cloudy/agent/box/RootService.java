@@ -116,8 +116,33 @@ public record RootService(Path root) {
    */
   public JsonNode ask(ObjectNode request) {
     require();
+    return ask(socket(), request);
+  }
+
+  /**
+   * Tells whether the package's socket for private apps' networks is there; it needs no box care.
+   */
+  boolean hasFirewall() {
+    return Files.isWritable(firewall());
+  }
+
+  private Path firewall() {
+    return root.resolve("run/cloudy-firewall.sock");
+  }
+
+  /** Sends a request to that socket, as {@link #ask(ObjectNode)} does. */
+  JsonNode askFirewall(ObjectNode request) {
+    if (!hasFirewall()) {
+      throw new ServiceException(Code.CONFLICT, Message.of("firewall-service-missing"));
+    } else if (!Files.exists(root.resolve("usr/bin/python3"))) {
+      throw new ServiceException(Code.CONFLICT, Message.of("firewall-needs-python"));
+    }
+    return ask(firewall(), request);
+  }
+
+  private static JsonNode ask(Path socket, ObjectNode request) {
     JsonNode answer;
-    try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket()))) {
+    try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
       channel.write(StandardCharsets.UTF_8.encode(Json.text(request) + "\n"));
       answer = Json.read(Channels.newInputStream(channel).readNBytes(MAX_ANSWER));
     } catch (IOException | IllegalArgumentException e) {

@@ -180,17 +180,19 @@ final class AppCommand extends StackActions implements Runnable {
       @Option(
               names = "--for",
               paramLabel = "WHO",
-              description = "Who may open it: me, household or everybody (the default).")
+              description =
+                  "Who may open it: me, household or everybody (default: household, if it has a web site).")
           Optional<String> audience,
       @Option(names = "--allow", paramLabel = "EXCEPTION", description = ALLOW)
           @Nullable List<String> exceptions,
+      @Mixin ReuseOption reuse,
       @Mixin FieldOptions values) {
     ObjectNode body = allowing(Json.object().put("by_door", byDoor), exceptions);
     audience.ifPresent(text -> body.put("audience", text));
     catalogue.ifPresent(text -> body.put("catalogue", text));
     name.ifPresent(text -> body.put("name", text));
     values.put(body, cloudy.in());
-    JsonNode answer = cloudy.client().post(new RequestPath(PATH).at(id) + "/install", body);
+    JsonNode answer = reuse.post(cloudy, new RequestPath(PATH).at(id) + "/install", body);
     JsonNode job = new FollowedJob(cloudy).await(answer);
     JsonNode result = job.path("result");
     String stack = result.path("name").asText();

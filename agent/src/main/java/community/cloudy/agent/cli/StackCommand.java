@@ -108,19 +108,27 @@ final class StackCommand extends StackActions implements Runnable {
   @Command(name = "create", description = "Creates and starts a stack from a Compose file.")
   void create(
       @Mixin StackFileOptions files,
-      @Option(names = "--swarm", description = SWARM) boolean swarm) {
+      @Option(names = "--swarm", description = SWARM) boolean swarm,
+      @Option(
+              names = "--for",
+              paramLabel = "WHO",
+              description =
+                  "Who may open its web port: me, household or everybody (the default, as with Compose).")
+          Optional<String> audience,
+      @Mixin ReuseOption reuse) {
     String name = files.name();
     ObjectNode body = read(files, swarm, true);
     Optional<String> upload =
         files.source().filter(it -> it.toUpload() > 0).map(it -> upload(name, body, it));
     ObjectNode more = Json.object().put("name", name);
+    audience.ifPresent(text -> more.put("audience", text));
     upload.ifPresent(hash -> more.put("upload", hash));
     decided(
         name,
         body,
         () ->
             follow(
-                cloudy.client().post(PATH, body.deepCopy().setAll(more)),
+                reuse.post(cloudy, PATH, body.deepCopy().setAll(more)),
                 "The stack " + name + " is up."));
   }
 

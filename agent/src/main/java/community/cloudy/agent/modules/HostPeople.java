@@ -5,6 +5,7 @@ import community.cloudy.auth.AccountNames;
 import community.cloudy.auth.AuthException;
 import community.cloudy.auth.Factors;
 import community.cloudy.auth.Family;
+import community.cloudy.auth.Invites;
 import community.cloudy.auth.LocalUsers;
 import community.cloudy.auth.Login;
 import community.cloudy.auth.LoginResult;
@@ -310,6 +311,38 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
   @Override
   public Optional<String> directoryId() {
     return names().directoryId();
+  }
+
+  @Override
+  public Friend inviteFriend(String name, String by) {
+    // Never the directory's: a first name may well be a stranger's login there.
+    Optional<Account> known =
+        names()
+            .owner(people.accounts().localLogin(name))
+            .filter(it -> it.origin() == Account.Origin.LOCAL && it.state() == Account.State.ACTIVE)
+            .filter(people.accounts().family()::isFriend);
+    String login = known.orElseGet(() -> people.accounts().addFriend(name)).login();
+    // A repeated request gets another code, because the first answer may be lost.
+    boolean needsCode =
+        known.isEmpty()
+            || people.invites().list().stream()
+                .anyMatch(it -> it.login().equals(Optional.of(login)));
+    Optional<Invites.Made> made =
+        Optional.of(login)
+            .filter(any -> needsCode)
+            .map(it -> people.invites().create(it, Optional.empty(), issuer(by)));
+    return new Friend(
+        login, made.map(it -> it.code().revealText()), made.map(it -> it.invite().expires()));
+  }
+
+  /** Modules know their caller by a signature, which has no blanks or accents. */
+  private String issuer(String signature) {
+    return people.accounts().list().stream()
+        .filter(it -> it.role() == Role.ADMIN)
+        .map(Account::login)
+        .filter(it -> it.replaceAll("[^!-~]", "_").equals(signature))
+        .findFirst()
+        .orElse(signature);
   }
 
   @Override

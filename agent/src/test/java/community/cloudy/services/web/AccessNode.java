@@ -82,7 +82,8 @@ final class AccessNode implements AutoCloseable {
                                 new AccessStore.Declared(
                                     Set.of(renaming.getOrDefault(it.getKey(), it.getValue())),
                                     it.getKey().contains("clone"),
-                                    tenant(it.getKey())))));
+                                    tenant(it.getKey()),
+                                    Optional.empty()))));
     access = new SiteAccess(store, people, this::containers, folder);
   }
 

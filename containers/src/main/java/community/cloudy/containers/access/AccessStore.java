@@ -1,6 +1,7 @@
 package community.cloudy.containers.access;
 
 import community.cloudy.base.Mappers;
+import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
 import community.cloudy.base.state.ClosedFiles;
 import community.cloudy.base.state.StateFile;
@@ -45,14 +46,17 @@ public final class AccessStore {
   /**
    * What a stack is, whether it runs or not.
    *
-   * @param services those that have the label {@code cloudy.service.type}
+   * @param services those that have the label {@code cloudy.service.type}, or else the one with a
+   *     web port, which gets it once the stack is private
    * @param copy whether it was restored under another name
    * @param tenant the login of the tenant whose it is
+   * @param obstacle why its ports cannot be closed
    */
-  public record Declared(Set<String> services, boolean copy, Optional<String> tenant) {
+  public record Declared(
+      Set<String> services, boolean copy, Optional<String> tenant, Optional<Message> obstacle) {
     /** Makes one of the node's own. */
     public Declared(Set<String> services, boolean copy) {
-      this(services, copy, Optional.empty());
+      this(services, copy, Optional.empty(), Optional.empty());
     }
   }
 

@@ -90,11 +90,11 @@ record AppCreation(
     boolean wasPrivate = hadRules && stacks.access().get(stack).orElseThrow().rule("").restricts();
     if (closes && isPrivate) {
       AppClaim.restrict(stacks.access(), stack, rule(order, files, accounts));
-      if (wasPrivate) {
-        progress.note(Message.of("app-kept-rule", stack).toString());
-      }
     } else if (closes) {
       AppClaim.restrict(stacks.access(), stack, accounts);
+    }
+    if (wasPrivate && !isTaken(stack)) {
+      progress.note(Message.of("app-kept-rule", stack).toString());
     }
     try {
       stacks.create(stack, AppChanges.wanted(files, order.allow()), by, progress);
@@ -127,10 +127,11 @@ record AppCreation(
     if (isTaken(stack)) {
       return Optional.empty();
     }
-    boolean hasVolumes = changes.running().filter(it -> it.hasVolumes(stack)).isPresent();
+    boolean hasVolumes =
+        changes.running().filter(it -> RunningApps.hasVolumes(it.engine(), stack)).isPresent();
     Optional<RemovedApp> removed =
         RemovedApp.find(stacks.hooks().removed(), stack, offer)
-            .filter(it -> hasVolumes || it.holdsData());
+            .filter(it -> hasVolumes || RemovedApp.holdsData(it.folder()));
     if (hasVolumes
         && removed.isEmpty()
         && !values.keySet().containsAll(offer.app().contract().fixed())) {

@@ -132,7 +132,10 @@ public final class AppInstaller {
     String stack = name(offer.app(), order.name());
     if (order.byDoor() && !opensByDoor(offer.app())) {
       throw new StackException(
-          Code.CONFLICT, Message.of("front-door-has-no-names-yet", order.id()));
+          Code.CONFLICT,
+          order.audience() == Audience.EVERYBODY || needsHttps(offer.app())
+              ? Message.of("front-door-has-no-names-yet", order.id())
+              : Message.of("private-needs-proxy", order.id()));
     }
     if (needsHttps(offer.app()) && !door.get().isOpen()) {
       progress.note(Message.of("app-needs-https").toString());
@@ -147,6 +150,14 @@ public final class AppInstaller {
           .install(stack, offer, order, by, accounts, progress);
     }
     return stack;
+  }
+
+  /** Returns whom an app is for unless its owner says so. Only a web site can ask for a login. */
+  public Audience usualAudience(String catalogue, AppId id) {
+    boolean hasSite =
+        shelf.get(catalogue, id).app().announces().stream()
+            .anyMatch(it -> it.isField() && it.path().isPresent());
+    return hasSite ? Audience.HOUSEHOLD : Audience.EVERYBODY;
   }
 
   private boolean opensByDoor(App app) {

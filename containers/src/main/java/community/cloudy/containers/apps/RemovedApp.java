@@ -26,14 +26,20 @@ import java.util.stream.Stream;
 record RemovedApp(Path folder, InstalledApp installed, Map<String, byte[]> files) {
   /** Returns the stack of that name that was removed last, if it was this app. */
   static Optional<RemovedApp> find(Path removed, String stack, AppShelf.Offer offer) {
-    return names(removed)
-        .filter(name -> name.matches(Pattern.quote(stack) + "-[0-9]{1,18}"))
-        .max(Comparator.comparing(name -> Long.parseLong(name.substring(stack.length() + 1))))
-        .flatMap(name -> read(removed.resolve(name)))
+    return newest(removed, stack)
+        .flatMap(RemovedApp::read)
         .filter(
             it ->
                 it.installed.app().id().equals(offer.app().id())
                     && it.installed.catalogue().equals(offer.catalogue()));
+  }
+
+  /** Returns the folder of the stack of that name that was removed last, be it an app or not. */
+  static Optional<Path> newest(Path removed, String stack) {
+    return names(removed)
+        .filter(name -> name.matches(Pattern.quote(stack) + "-[0-9]{1,18}"))
+        .max(Comparator.comparing(name -> Long.parseLong(name.substring(stack.length() + 1))))
+        .map(removed::resolve);
   }
 
   private static Optional<RemovedApp> read(Path folder) {
@@ -73,7 +79,7 @@ record RemovedApp(Path folder, InstalledApp installed, Map<String, byte[]> files
   }
 
   /** Tells whether the folder itself holds data. */
-  boolean holdsData() {
+  static boolean holdsData(Path folder) {
     return names(folder)
         .anyMatch(
             name -> !name.equals(Installation.SECRETS) && Files.isDirectory(folder.resolve(name)));

@@ -244,7 +244,7 @@ public record RunningApps(Engine engine, Supplier<FrontDoor> door, Supplier<Stri
     }
   }
 
-  boolean hasVolumes(String stack) {
+  static boolean hasVolumes(Engine engine, String stack) {
     try {
       return engine.volumes().list().stream()
           .anyMatch(it -> stack.equals(it.labels().get(ComposeLabels.PROJECT)));

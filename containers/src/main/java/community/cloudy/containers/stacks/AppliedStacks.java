@@ -88,7 +88,11 @@ final class AppliedStacks {
     }
     return files.isUnclaimed()
         ? SitePorts.allOnLoopback(run)
-        : store.access().get(name).map(access -> SitePorts.confined(run, access)).orElse(run);
+        : store
+            .access()
+            .get(name)
+            .map(access -> SitePorts.confined(PrivateSites.withSite(name, run, access), access))
+            .orElse(run);
   }
 
   Optional<TenantSandbox> sandbox(String name) {

@@ -39,7 +39,12 @@ record NewVersions(
           .map(Neighbours.now(engine)::moved)
           .ifPresent(moved -> notes.addAll(Neighbours.told(moved)));
     }
-    return new Plan(resolved.refusals(), resolved.variables(), notes);
+    return new Plan(
+        resolved.refusals(),
+        resolved.variables(),
+        notes,
+        resolved.run().flatMap(it -> PrivateSites.refusal(it, swarm)),
+        resolved.run().filter(it -> !PrivateSites.services(it).isEmpty()).isPresent());
   }
 
   /** Resolves the folder with {@code files} laid over it. */

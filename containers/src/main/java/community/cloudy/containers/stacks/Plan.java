@@ -1,8 +1,10 @@
 package community.cloudy.containers.stacks;
 
+import community.cloudy.base.Message;
 import community.cloudy.containers.compose.Variable;
 import community.cloudy.containers.policy.Refusal;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a stack's files come to on this node, before anything is done.
@@ -10,8 +12,15 @@ import java.util.List;
  * @param refusals why they are not allowed; none if they are
  * @param variables those that the files refer to
  * @param notes what will be otherwise than the files say, a sentence each
+ * @param notPrivate why the stack could not be private
+ * @param hasSite whether the reverse proxy would serve it as a private stack
  */
-public record Plan(List<Refusal> refusals, List<Variable> variables, List<String> notes) {
+public record Plan(
+    List<Refusal> refusals,
+    List<Variable> variables,
+    List<String> notes,
+    Optional<Message> notPrivate,
+    boolean hasSite) {
   /** Copies the lists. */
   public Plan {
     refusals = List.copyOf(refusals);

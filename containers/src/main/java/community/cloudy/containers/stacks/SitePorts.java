@@ -20,11 +20,10 @@ import java.util.stream.Stream;
 
 /** The ports in a stack's model, and how they are closed to the network. */
 final class SitePorts {
-  private static final Set<String> WEB =
-      Set.of("80", "443", "3000", "5000", "8000", "8080", "8443");
+  static final Set<String> WEB = Set.of("80", "443", "3000", "5000", "8000", "8080", "8443");
 
   /** The Fetch standard's "bad ports". */
-  private static final Set<String> BLOCKED =
+  static final Set<String> BLOCKED =
       Set.of(
           """
       1 7 9 11 13 15 17 19 20 21 22 23 25 37 42 43 53 69 77 79 87 95 101 102 103 104 109 110 111
@@ -90,7 +89,7 @@ final class SitePorts {
     return keys;
   }
 
-  /** Tells whether the containers' ports are open and closed as the model has them. */
+  /** Tells whether the containers' ports are open, closed and labelled as the model has them. */
   static boolean areBoundAs(Yaml.Fields model, List<Container> containers) {
     Set<String> wanted = open(model);
     Set<String> declared = new TreeSet<>();
@@ -106,7 +105,7 @@ final class SitePorts {
         return false;
       }
     }
-    return true;
+    return PrivateSites.areLabelledAs(model, containers);
   }
 
   static Port of(PublishedPort port) {
@@ -125,11 +124,11 @@ final class SitePorts {
     return PublishedPort.isLoopback(port.address());
   }
 
-  private static Map<String, String> labels(Yaml.Fields model, String service) {
+  static Map<String, String> labels(Yaml.Fields model, String service) {
     return SwarmFile.texts(model.object("services").object(service).get("labels"));
   }
 
-  private static boolean isSingleTcp(Port port) {
+  static boolean isSingleTcp(Port port) {
     return port.protocol().equals("tcp") && !(port.published() + port.target()).contains("-");
   }
 

@@ -15,6 +15,7 @@ public enum ProblemCode {
   EXISTS(409, "exists", "Already exists"),
   FULL(409, "full", "Limit reached"),
   CONFLICT(409, "conflict", "Conflict with the current state"),
+  KEPT_DATA(409, "kept-data", "A removed stack has left data under that name"),
   STACK_BUSY(409, "stack-busy", "The stack is busy"),
   LEFT(409, "left", "The node has left the community"),
   CHANGED(412, "changed", "Precondition failed"),

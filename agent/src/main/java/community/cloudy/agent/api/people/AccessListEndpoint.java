@@ -18,9 +18,11 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Lists people with the sites that each may open, as the reverse proxy decides it. */
 record AccessListEndpoint(Node node, UsersEndpoint users, Blocking blocking) {
@@ -64,12 +66,23 @@ record AccessListEndpoint(Node node, UsersEndpoint users, Blocking blocking) {
     List<SiteLink> open =
         proxy.map(SiteDirectory::publicSites).orElseGet(() -> OwnSitesEndpoint.openApps(node));
     HostPeople visitors = new HostPeople(node.people(), node.config().auth().ldap());
+    var stopped = proxy.map(SiteDirectory::stoppedSites).orElse(Map.of());
     Set<SiteLink> sites = new LinkedHashSet<>(open);
     List<PersonAccess> people = new ArrayList<>();
     for (Account account : first(found, asked.limit())) {
       var who = visitors.asVisitor(account);
       List<SiteLink> own =
-          proxy.flatMap(it -> who.map(it::sitesOf)).orElse(List.of()).stream()
+          proxy.stream()
+              .flatMap(
+                  it ->
+                      who.stream()
+                          .flatMap(
+                              one ->
+                                  Stream.concat(
+                                      it.sitesOf(one).stream(),
+                                      stopped.entrySet().stream()
+                                          .filter(site -> site.getValue().test(one))
+                                          .map(Map.Entry::getKey))))
               .filter(site -> !open.contains(site))
               .toList();
       sites.addAll(own);

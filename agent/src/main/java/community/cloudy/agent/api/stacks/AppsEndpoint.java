@@ -102,9 +102,9 @@ final class AppsEndpoint {
       @Doc("Whether people reach it through the node's reverse proxy alone, not by its port.")
           boolean byDoor,
       @Doc(
-              value = "Who may open it; anything but everybody implies by_door.",
-              fallback = "everybody")
-          Audience audience,
+              "Who may open it; anything but everybody implies by_door. By default an app with a web site is for the household, and a tenant's for them alone.")
+          Optional<Audience> audience,
+      @Doc(StackBody.REUSE) boolean reuse,
       @Doc(value = StackBody.ALLOW, max = 64) List<Grant> allow) {}
 
   record InstalledApp(
@@ -214,19 +214,36 @@ final class AppsEndpoint {
     AppId id = id(call);
     AppInstall asked = call.body().as(AppInstall.class);
     List<Grant> allow = StackBody.allowed(asked.allow(), call.caller());
-    AppInstaller.Order order =
-        new AppInstaller.Order(
-            asked.place().catalogue(),
-            id,
-            asked.name(),
-            asked.values(),
-            asked.byDoor(),
-            allow,
-            asked.audience());
-    // Pages follow the job to its object, which must not be the first instance of this app.
-    return asked.name().isEmpty() && calls.host().stacks().keeps(id.value())
-        ? calls.on(host -> nextName(host, order)).thenCompose(name -> install(call, order, name))
-        : install(call, order, asked.name().orElse(id.value()));
+    String catalogue = asked.place().catalogue();
+    return calls
+        .on(
+            host -> {
+              Audience audience =
+                  asked.audience().orElseGet(() -> usualAudience(host, catalogue, id));
+              AppInstaller.Order order =
+                  new AppInstaller.Order(
+                      catalogue, id, asked.name(), asked.values(), asked.byDoor(), allow, audience);
+              // Pages follow the job to its object, which must not be the first instance of this
+              // app.
+              String name =
+                  asked
+                      .name()
+                      .orElseGet(
+                          () ->
+                              host.stacks().keeps(id.value()) ? nextName(host, order) : id.value());
+              StackBody.requireUnused(host, name, asked.reuse());
+              return Map.entry(name, order);
+            })
+        .thenCompose(named -> install(call, named.getValue(), named.getKey()));
+  }
+
+  private static Audience usualAudience(ContainerHost host, String catalogue, AppId id) {
+    try {
+      return host.apps().installer().usualAudience(catalogue, id);
+    } catch (RefusedException e) {
+      // It may be on a stick that the job has yet to read.
+      return Audience.HOUSEHOLD;
+    }
   }
 
   private static String nextName(ContainerHost host, AppInstaller.Order order) {

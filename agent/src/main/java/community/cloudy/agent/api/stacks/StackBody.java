@@ -4,8 +4,10 @@ import community.cloudy.agent.api.call.ApiException;
 import community.cloudy.agent.api.call.Body;
 import community.cloudy.agent.api.call.Caller;
 import community.cloudy.agent.api.call.ProblemCode;
+import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.auth.Role;
 import community.cloudy.base.Message;
+import community.cloudy.containers.apps.StackCreation;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Wanted;
@@ -46,6 +48,8 @@ record StackBody(
   static final String ALLOW =
       "Exceptions that an admin grants in the same step, such as cap:NET_ADMIN. They stay only if"
           + " the policy then allows the whole.";
+  static final String REUSE =
+      "Whether it may get the data and the access rule that a removed stack of its name has left; else that is the problem kept-data.";
   static final String BACKUP =
       "Whether its data are saved before, as containers.backups.before_update says; what cannot be"
           + " saved is not changed.";
@@ -77,6 +81,14 @@ record StackBody(
       throw new ApiException(ProblemCode.FORBIDDEN, Message.of("only-admins-allow-more"));
     }
     return allow;
+  }
+
+  /** Refuses a new stack that would inherit from a removed one unasked. */
+  static void requireUnused(ContainerHost host, String name, boolean reuse) {
+    if (!reuse
+        && new StackCreation(host.stacks(), host.engine(), host.apps().door()).inherits(name)) {
+      throw new ApiException(ProblemCode.KEPT_DATA, Message.of("stack-name-has-leftovers", name));
+    }
   }
 
   /** Returns whether a tenant's backup is taken over, which only an admin may ask for. */

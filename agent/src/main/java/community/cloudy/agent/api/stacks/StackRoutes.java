@@ -27,7 +27,7 @@ public final class StackRoutes {
       ContainerStreams streams,
       ModuleHost modules,
       HostPeople people) {
-    StacksEndpoint endpoint = new StacksEndpoint(engine, jobs);
+    StacksEndpoint endpoint = new StacksEndpoint(engine, jobs, people);
     StackLogsEndpoint logs = new StackLogsEndpoint(engine, streams);
     StackImportEndpoint imports = new StackImportEndpoint(engine, jobs, people);
     StackPortsEndpoint ports = new StackPortsEndpoint(engine, jobs);

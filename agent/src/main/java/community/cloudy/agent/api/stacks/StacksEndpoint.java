@@ -9,10 +9,13 @@ import community.cloudy.agent.api.containers.EngineCalls;
 import community.cloudy.agent.api.jobs.Jobs;
 import community.cloudy.agent.api.stacks.StackJson.StackApp;
 import community.cloudy.agent.containers.ContainerHost;
+import community.cloudy.agent.modules.HostPeople;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.containers.CodedProgress;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.apps.Audience;
+import community.cloudy.containers.apps.StackCreation;
 import community.cloudy.containers.backup.Backups;
 import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.containers.policy.Exceptions;
@@ -48,6 +51,7 @@ final class StacksEndpoint {
 
   private final EngineCalls engine;
   private final Jobs jobs;
+  private final HostPeople people;
 
   /** Even a short Compose file may unfold to some megabytes while it is checked. */
   private final Semaphore validating = new Semaphore(2, true);
@@ -62,7 +66,12 @@ final class StacksEndpoint {
               value =
                   "The SHA-256 of a zip that was uploaded for it: its folder begins with those files.",
               pattern = "[0-9a-f]{64}")
-          Optional<String> upload) {}
+          Optional<String> upload,
+      @Doc(
+              value = "Who may open its web port; anything but everybody closes its ports.",
+              fallback = "everybody")
+          Audience audience,
+      @Doc(StackBody.REUSE) boolean reuse) {}
 
   @Doc(told = StackJson.class)
   record StackPut(
@@ -167,7 +176,8 @@ final class StacksEndpoint {
 
   record RevokeAsked(@Doc("Which.") Optional<Grant> exception) {}
 
-  StacksEndpoint(EngineCalls engine, Jobs jobs) {
+  StacksEndpoint(EngineCalls engine, Jobs jobs, HostPeople people) {
+    this.people = people;
     this.engine = engine;
     this.jobs = jobs;
   }
@@ -217,14 +227,29 @@ final class StacksEndpoint {
     String name = asked.name();
     Wanted wanted = asked.body().whole(call.caller(), asked.upload());
     String by = call.caller().signature();
-    return job(
-        call,
-        "stack.create",
-        name,
-        (stacks, p) -> {
-          engine.host().apps().checkRoom("make the stack " + name);
-          stacks.create(name, wanted, by, p);
-        });
+    return engine
+        .on(
+            host -> {
+              StackBody.requireUnused(host, name, asked.reuse());
+              return host;
+            })
+        .thenCompose(
+            host ->
+                job(
+                    call,
+                    "stack.create",
+                    name,
+                    (stacks, p) -> {
+                      host.apps().checkRoom("make the stack " + name);
+                      new StackCreation(stacks, host.engine(), host.apps().door())
+                          .create(
+                              name,
+                              wanted,
+                              asked.audience(),
+                              AppsEndpoint.account(people, call.caller()),
+                              by,
+                              p);
+                    }));
   }
 
   CompletableFuture<Reply> put(Call call) {

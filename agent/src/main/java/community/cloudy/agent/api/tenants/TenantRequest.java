@@ -125,6 +125,9 @@ record TenantRequest(ContainerHost host, TenantView view, Route route, Call call
 
   private void nameApp() {
     ObjectNode body = call.body().whole().put("by_door", true);
+    if (!body.hasNonNull("audience")) {
+      body.put("audience", "me");
+    }
     if (!body.hasNonNull("name")) {
       String first =
           tenancy().enrol(view.login(), host.takenNames()).prefix()

@@ -73,7 +73,8 @@ public record TenantView(Node node, String login) {
   private boolean ownsEntry(String list, JsonNode entry) {
     return switch (list) {
       case "stacks", "installed" -> ownsStack(entry.path("name").asText());
-      case "backups", "schedules", "unreadable", "sites" -> ownsStack(entry.path("stack").asText());
+      case "backups", "schedules", "unreadable", "sites", "unserved" ->
+          ownsStack(entry.path("stack").asText());
       case "containers" -> ownsStack(entry.path("labels").path(ComposeLabels.PROJECT).asText());
       case "jobs" -> ownsJob(entry.path("action").asText(), entry.path("object").asText());
       default -> false;

@@ -269,6 +269,23 @@ public interface People {
     return Optional.empty();
   }
 
+  /**
+   * Somebody who is to be named in a rule.
+   *
+   * @param code with which they choose their password; empty if they have one
+   */
+  record Friend(String login, Optional<String> code, Optional<Instant> expires) {}
+
+  /**
+   * Finds the local friend of that name, or makes their account; blocks.
+   *
+   * @param by the admin, whose lock ends the code
+   * @throws ServiceException if the name cannot be had
+   */
+  default Friend inviteFriend(String name, String by) {
+    throw new UnsupportedOperationException("these accounts take no friends");
+  }
+
   /** Notes that somebody has opened an app; quick, except for their first time. */
   default void openedApp(Visitor who) {}
 

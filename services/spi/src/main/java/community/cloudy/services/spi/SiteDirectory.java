@@ -1,6 +1,8 @@
 package community.cloudy.services.spi;
 
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 
 /** A running module that serves web sites, and can list them for a person. */
 public interface SiteDirectory {
@@ -13,6 +15,11 @@ public interface SiteDirectory {
 
   /** Returns the sites that {@code who} may open; quick, and never blocks. */
   List<SiteLink> sitesOf(People.Visitor who);
+
+  /** Returns the private sites of stopped stacks, without an address, and whom each would admit. */
+  default Map<SiteLink, Predicate<People.Visitor>> stoppedSites() {
+    return Map.of();
+  }
 
   /** Returns those that open without a login; quick, and never blocks. */
   default List<SiteLink> publicSites() {

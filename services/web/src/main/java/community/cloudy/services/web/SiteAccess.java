@@ -62,6 +62,9 @@ final class SiteAccess {
       SortedMap<String, Message> alerts,
       Set<String> ownLogin) {}
 
+  /** The service of a stack that has a site, be it served now or not. */
+  record StackSite(String stack, String service) {}
+
   SiteAccess(
       AccessStore store, People people, Supplier<List<ContainerService>> services, Path folder) {
     this.store = store;
@@ -272,16 +275,50 @@ final class SiteAccess {
       Map<String, Allowed> settings, String id, Optional<Allowed> rule) {
     Map<String, Allowed> next = new TreeMap<>(settings);
     // After a rename, the key of the old name goes.
-    container(id)
-        .ifPresent(
-            one ->
-                store
-                    .get(one.stack())
-                    .map(it -> it.sites().get(StackRules.service(one)))
-                    .ifPresent(site -> next.remove(site.setting())));
+    stackSite(id)
+        .flatMap(site -> store.get(site.stack()).map(it -> it.sites().get(site.service())))
+        .ifPresent(site -> next.remove(site.setting()));
     next.remove(id);
     rule.ifPresent(it -> next.put(id, it));
     return next;
+  }
+
+  /** Returns the sites that the node's own stacks have or can have, by id. */
+  Map<String, StackSite> declared() {
+    Map<String, StackSite> all = new TreeMap<>();
+    store
+        .declared()
+        .forEach(
+            (stack, it) ->
+                it.services()
+                    .forEach(
+                        service ->
+                            all.put(
+                                AccessStore.siteId(stack, service),
+                                new StackSite(stack, service))));
+    return all;
+  }
+
+  Optional<StackSite> stackSite(String id) {
+    return container(id)
+        .map(it -> new StackSite(it.stack(), StackRules.service(it)))
+        .or(() -> Optional.ofNullable(declared().get(id)));
+  }
+
+  /** Returns the rule that such a site has or will have; empty if it needs no login. */
+  Optional<Allowed> rule(StackSite site) {
+    return store.get(site.stack()).flatMap(it -> translator.enforced(it.rule(site.service())));
+  }
+
+  /** Says why a site's own port would stay open if it were private. */
+  Optional<Message> obstacle(String id) {
+    Optional<AccessStore.Declared> stack =
+        stackSite(id).map(it -> store.declared().get(it.stack()));
+    return stack.isPresent()
+        ? stack.get().obstacle().filter(any -> container(id).filter(it -> !it.isOpen()).isEmpty())
+        : container(id)
+            .filter(ContainerService::isOpen)
+            .map(any -> Message.of("not-private-foreign"));
   }
 
   private Optional<ContainerService> container(String id) {
@@ -310,18 +347,14 @@ final class SiteAccess {
   /** Has an admin's rule, which is in the settings now, replace whatever the site has inherited. */
   synchronized void set(String id, int port, Optional<Allowed> rule) {
     AccessRule stored = translator.stored(rule);
-    Optional<ContainerService> container = container(id);
+    Optional<StackSite> site = stackSite(id);
     Map<String, Integer> chosen = new TreeMap<>(state.chosen());
-    if (container.isPresent()) {
+    if (site.isPresent()) {
       store.change(
           all ->
               all.computeIfPresent(
-                  container.get().stack(),
-                  (stack, it) ->
-                      it.set(
-                          StackRules.service(container.get()),
-                          stored,
-                          rule.isPresent() ? id : "")));
+                  site.get().stack(),
+                  (stack, it) -> it.set(site.get().service(), stored, rule.isPresent() ? id : "")));
       chosen.values().removeIf(it -> it == port && rule.isPresent());
     } else {
       chosen.put(id, port);

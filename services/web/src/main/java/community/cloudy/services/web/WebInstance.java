@@ -38,6 +38,7 @@ import java.security.PublicKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +46,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -451,6 +453,14 @@ public final class WebInstance
     return applied.made();
   }
 
+  /** Returns the sites of stacks that are stopped, or that are public without labels, by id. */
+  Map<String, SiteAccess.StackSite> unserved() {
+    Map<String, SiteAccess.StackSite> all = access().declared();
+    all.keySet().removeAll(made().sites().byId().keySet());
+    context.containerServices().forEach(it -> all.remove(it.spec().id()));
+    return all;
+  }
+
   Published published() {
     return published;
   }
@@ -493,6 +503,18 @@ public final class WebInstance
   @Override
   public List<SiteLink> sitesOf(People.Visitor who) {
     return WebResources.sitesOf(this, Optional.of(who));
+  }
+
+  @Override
+  public Map<SiteLink, Predicate<People.Visitor>> stoppedSites() {
+    Map<SiteLink, Predicate<People.Visitor>> all = new LinkedHashMap<>();
+    unserved()
+        .forEach(
+            (id, site) ->
+                access()
+                    .rule(site)
+                    .ifPresent(rule -> all.put(new SiteLink(site.stack(), "", id), rule::admits)));
+    return all;
   }
 
   @Override

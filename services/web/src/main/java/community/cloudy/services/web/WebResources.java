@@ -31,7 +31,16 @@ import java.util.Optional;
 final class WebResources {
   private WebResources() {}
 
-  record SiteList(List<SiteJson> sites) {}
+  record SiteList(
+      List<SiteJson> sites,
+      @Doc(
+              "Those of stopped stacks, and web ports without labels, which are served once they are private.")
+          List<UnservedSite> unserved) {}
+
+  record UnservedSite(
+      String id,
+      String stack,
+      @Doc("Who may open it; none if it needs no login.") Optional<SiteAllowed> allow) {}
 
   record SiteJson(
       String id,
@@ -93,6 +102,7 @@ final class WebResources {
                 WebResources::sites)
             .answering(SiteList.class),
         AccessResource.put(),
+        AccessResource.postFriend(),
         AccessResource.putOwnLogin(),
         DeviceSetup.resource(),
         Resource.get(
@@ -182,7 +192,22 @@ final class WebResources {
               allowed.map(web.access().translator()::unknownLogins),
               allowed.map(any -> web.made().lodgers().ownLogin().contains(entry.getKey()))));
     }
-    return Answer.json(new SiteList(sites));
+    return Answer.json(new SiteList(sites, unserved(web)));
+  }
+
+  private static List<UnservedSite> unserved(WebInstance web) {
+    SiteAccess access = web.access();
+    return web.unserved().entrySet().stream()
+        .map(
+            it ->
+                new UnservedSite(
+                    it.getKey(),
+                    it.getValue().stack(),
+                    access
+                        .rule(it.getValue())
+                        .map(access.translator()::shown)
+                        .map(SiteAllowed::of)))
+        .toList();
   }
 
   /** Returns the sites that open for somebody, or for a visitor who has not logged in. */

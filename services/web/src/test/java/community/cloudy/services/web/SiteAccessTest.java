@@ -86,7 +86,8 @@ final class SiteAccessTest {
         new AccessStore.Declared(
             Set.of(service),
             stack.startsWith("copy"),
-            Optional.of("pau").filter(stack::startsWith)));
+            Optional.of("pau").filter(stack::startsWith),
+            Optional.empty()));
   }
 
   /** Runs a stack of one service, and returns the id of its site. */

@@ -81,6 +81,11 @@ public final class Questions {
         .toList();
   }
 
+  /** Tells whether a person is at a terminal. */
+  public boolean isInteractive() {
+    return asksAgain;
+  }
+
   /** Asks for a yes or a no, for which {@code option} may stand. */
   public boolean agree(String option, String question, boolean offered) {
     return text(

@@ -32,7 +32,7 @@ final class WebAllowCommand implements Runnable {
   @Parameters(
       index = "0",
       paramLabel = "SITE",
-      description = "The site's title or the first label of its host name, such as photos.")
+      description = "The site's title, the first label of its host name, or its stack's name.")
   private String site = "";
 
   @Parameters(
@@ -61,6 +61,11 @@ final class WebAllowCommand implements Runnable {
   @Option(names = "--add", description = "Adds them to the site's list, instead of replacing it.")
   private boolean add;
 
+  @Option(
+      names = "--keep-open",
+      description = "Makes it private also if its own port cannot be closed.")
+  private boolean keepOpen;
+
   WebAllowCommand(Terminal cloudy) {
     this.cloudy = cloudy;
   }
@@ -84,7 +89,8 @@ final class WebAllowCommand implements Runnable {
     if (some || people || everybody) {
       set(found.path("id").asText());
       awaitPorts(found);
-      found = found(cloudy, site);
+      // Its name may have gone with its labels, or have come with them.
+      found = found(cloudy, found.path("id").asText());
     }
     cloudy.print(found, said(found));
     dropped.removeAll(admitted(found));
@@ -107,11 +113,11 @@ final class WebAllowCommand implements Runnable {
   }
 
   private void keepListed(JsonNode found) {
-    if (admitted(found).isEmpty() || (logins.isEmpty() && groups.isEmpty())) {
-      throw new CliException(
-          Terminal.WRONG_USE,
-          "--add needs names, and a site that has a list. For the family and one more"
-              + " person, use: LOGIN --group guest");
+    if (!found.has("allow") || (logins.isEmpty() && groups.isEmpty())) {
+      throw new CliException(Terminal.WRONG_USE, "--add needs names, and a site that is private.");
+    }
+    if (admitted(found).isEmpty()) {
+      groups.add("guest");
     }
     logins = with(found.path("allow").path("logins"), logins);
     groups = with(found.path("allow").path("groups"), groups);
@@ -143,7 +149,7 @@ final class WebAllowCommand implements Runnable {
     if (!open.isEmpty()) {
       cloudy.err().println("Open without the box's login: port " + String.join(", ", open) + see);
     }
-    if (!site.has("home") && !site.path("url").asText().startsWith("https:")) {
+    if (site.has("url") && !site.has("home") && !site.path("url").asText().startsWith("https:")) {
       cloudy
           .err()
           .println(
@@ -178,6 +184,9 @@ final class WebAllowCommand implements Runnable {
 
   private JsonNode set(String id) {
     ObjectNode rule = JsonNodeFactory.instance.objectNode().put("everybody", everybody);
+    if (keepOpen) {
+      rule.put("keep_open", true);
+    }
     logins.forEach(rule.putArray("logins")::add);
     groups.forEach(rule.putArray("groups")::add);
     return cloudy.client().put(new RequestPath("/v1/modules/web/sites").at(id) + "/access", rule);
@@ -187,7 +196,8 @@ final class WebAllowCommand implements Runnable {
   private static List<JsonNode> named(Terminal cloudy, String site) {
     List<JsonNode> found = new ArrayList<>();
     List<JsonNode> titled = new ArrayList<>();
-    for (JsonNode one : cloudy.client().get("/v1/modules/web/sites").path("sites")) {
+    JsonNode all = cloudy.client().get("/v1/modules/web/sites");
+    for (JsonNode one : all.path("sites")) {
       String url = one.path("url").asText();
       List<String> names =
           new ArrayList<>(
@@ -198,6 +208,15 @@ final class WebAllowCommand implements Runnable {
       } else if (composed(one.path("title").asText()).equalsIgnoreCase(composed(site))) {
         titled.add(one);
       }
+    }
+    if (found.isEmpty() && titled.isEmpty()) {
+      return all.path("unserved")
+          .valueStream()
+          .filter(
+              it ->
+                  site.equals(it.path("id").asText())
+                      || site.equalsIgnoreCase(it.path("stack").asText()))
+          .toList();
     }
     return found.isEmpty() ? titled : found;
   }
@@ -246,7 +265,7 @@ final class WebAllowCommand implements Runnable {
   }
 
   private static String rule(JsonNode site) {
-    String url = site.path("url").asText();
+    String url = site.path(site.has("url") ? "url" : "stack").asText();
     if (site.has("home") && !url.startsWith("https:")) {
       // Its name takes no password without HTTPS.
       url = site.path("home").asText();
@@ -258,7 +277,7 @@ final class WebAllowCommand implements Runnable {
     }
     List<String> names = admitted(site);
     return names.isEmpty()
-        ? "Everybody who can log in, except friends and tenants who do not own it, may open " + url
+        ? "The household, without friends and tenants who do not own it, may open " + url
         : "These may open " + url + ": " + String.join("; ", names);
   }
 }
