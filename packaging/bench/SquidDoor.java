@@ -33,8 +33,9 @@ final class SquidDoor {
               : new People.Unavailable(result.toString());
         };
     People instant = (name, password, from) -> new People.Known(name, Set.of(), false);
-    try (LoginDoor door = new LoginDoor(Path.of(args[1]), known);
-        LoginDoor alone = new LoginDoor(Path.of(args[1] + ".alone"), instant)) {
+    try (LoginDoor door = new LoginDoor(Path.of(args[1]), known, (address, login) -> {});
+        LoginDoor alone =
+            new LoginDoor(Path.of(args[1] + ".alone"), instant, (address, login) -> {})) {
       System.out.println("open");
       System.in.read();
     }

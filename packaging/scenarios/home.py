@@ -66,6 +66,11 @@ def finish(box: Host, job: Json) -> Json:
     return job
 
 
+def confirm_root(box: Host, shown: str) -> None:
+    """Does what the owner does with the fingerprint that the root's keeper tells them."""
+    box.sh(f"cloudy module config web root={re.findall('[0-9A-F:]{95}', shown)[0]}")
+
+
 class Home:
     def __init__(self, lab: Lab, software: Software, plan: Plan) -> None:
         self.lab, self.software, self.plan = lab, software, plan
@@ -158,6 +163,8 @@ class Home:
 
     def sign(self, box: Box) -> None:
         command = f"cloudy web sign {box.name} --root root.p12 --password-file password"
+        if box is not self.attic:
+            confirm_root(box, self.attic.sh("cloudy web root show root.p12 --password-file password"))
         until(f"{box.name} is signed", lambda: self.attic.sh(command))
 
     @cached_property

@@ -12,6 +12,7 @@ from lab.engine import Registry, start_docker
 from lab.link import add_address, make_switch
 from lab.router import GATEWAY, forward, live_behind, make_router
 
+from .home import confirm_root
 from .networks.features import COMPOSE, PUSH
 from .networks.street import CHAINS, MINIUPNPD, agree, agreed, reached
 
@@ -104,7 +105,8 @@ def fail_over(homes: Homes, box: Host, standby: Host) -> None:
     until("the registry has an image", lambda: box.sh(PUSH))
     box.sh("mkdir app; cat >app/compose.yaml; cloudy stack create garden -f app/compose.yaml", COMPOSE)
     box.sh("echo tomatoes >$(ls /var/lib/docker/volumes/*/_data/index.html)")
-    box.sh("echo bread and honey >words; cloudy web root create root.p12 --password-file words")
+    box.sh("echo bread and honey >words")
+    confirm_root(standby, box.sh("cloudy web root create root.p12 --password-file words"))
     sign = f"cloudy web sign {box.name} {standby.name} --root root.p12 --password-file words"
     until("both get certificates", lambda: box.sh(sign))
     standby.sh("cat >root.pem", box.sh("openssl pkcs12 -in root.p12 -passin file:words -nokeys"))

@@ -8,7 +8,7 @@ import pytest
 from lab import until
 from lab.box import PROJECT, Box
 
-from .home import PASSWORD
+from .home import PASSWORD, confirm_root
 from .page import Page
 from .street import IMAGE, Street, issues
 
@@ -207,6 +207,7 @@ def standin(page: Page, attic: Box, cellar: Box) -> None:
         page.type(box, "cloudy module enable")
     # The page of web, if it ran, has made the root and signed attic.
     is_new = attic.sh("test -e cloudy-root.p12 || cloudy reverse-proxy root create --password-file password")
+    confirm_root(cellar, attic.sh("cloudy reverse-proxy root show --password-file password"))
     for name in ("attic", "cellar") if is_new else ("cellar",):
         sign = f"cloudy reverse-proxy sign {name} --password-file password"
         until(f"{name} is signed", lambda: attic.sh(sign), 150)

@@ -12,6 +12,8 @@ from lab.link import make_switch, plug
 from lab.router import forward, live_behind, make_router
 from lab.webhook import receive_alerts
 
+from ..home import confirm_root
+
 # The homes that are behind a router, by network.
 NETWORKS: dict[str, list[str]] = {
     "flat": [],
@@ -150,7 +152,10 @@ class Street:
 
     def sign_homes(self) -> str:
         """Gives their reverse proxies HTTPS, and returns the root certificate."""
-        self.attic.sh("echo bread and honey >words; cloudy web root create root.p12 --password-file words")
+        self.attic.sh("echo bread and honey >words")
+        shown = self.attic.sh("cloudy web root create root.p12 --password-file words")
+        for box in (self.cellar, self.hubs[0]) if self.has_tunnels else (self.cellar,):
+            confirm_root(box, shown)
         nodes = "attic cellar hub" if self.has_tunnels else "attic cellar"
         sign = f"cloudy web sign {nodes} --root root.p12 --password-file words"
         until(f"attic signs {nodes}", lambda: self.attic.sh(sign))

@@ -29,6 +29,8 @@ def agree(attic: Box, mill: Box) -> str:
     upgrade(mill)
     for box, module in ((mill, "web"), (mill, "standin"), (attic, "standin")):
         must(box, "module", "enable", module)
+    shown = attic.told("web", "root", "show", "/mnt/root.p12", "--password-file", "/mnt/password")
+    must(mill, "module", "config", "web", f"root={re.findall('[0-9A-F:]{95}', shown)[0]}")
     must(attic, "web", "sign", "mill", "--root", "/mnt/root.p12", "--password-file", "/mnt/password")
     asked = attic.told("standin", "ask", "notes", "mill", "--silence", "5m")
     must(mill, "standin", "allow", "attic/notes")

@@ -9,7 +9,7 @@ import { Await, Card, Empty, Fold, Icon, State } from 'cloudy/ui';
 import { Picture } from 'cloudy/ui/tile';
 import { CommunityDomain } from './domain';
 import { Outside } from './outside';
-import { OtherRoot } from './roots';
+import { FirstRoot, OtherRoot } from './roots';
 import { type Made, Root, Sign } from './signing';
 import { ThisDevice } from './device';
 import { device } from './device.lang';
@@ -21,6 +21,7 @@ const CHANGES = ofModule('web');
 interface Certificate {
   label: string;
   zone: string;
+  unconfirmed_root?: string;
   url: string;
   root?: string;
   ends?: string;
@@ -45,6 +46,7 @@ export function WebPanel() {
   const Frame = certificate.value?.ends && !made ? Fold : Card;
   return (
     <>
+      {admin && certificate.value?.unconfirmed_root && <FirstRoot root={certificate.value.unconfirmed_root} />}
       <Sites /> <Padlock live={certificate} />
       {admin && certificate.value?.root && <OtherRoot own={certificate.value.root} />}
       <CommunityDomain />

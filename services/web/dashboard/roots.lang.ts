@@ -9,6 +9,9 @@ export const roots = texts(
     use: 'Use their root',
     waits: 'Ask its keeper to sign this box under Reverse proxy. Until then, yours stays in use.',
     cancel: 'Keep mine',
+    first: 'Is this your community’s root?',
+    compare: 'This box has been signed. Ask the keeper of the root certificate whether its fingerprint is:',
+    confirm: 'It is the same',
   },
   {
     title: 'Dos certificats arrel',
@@ -19,6 +22,9 @@ export const roots = texts(
     waits:
       'Demaneu a qui el guarda que signi aquest equip a Proxy invers. Fins llavors es fa servir el vostre.',
     cancel: 'Mantén el meu',
+    first: 'És l’arrel de la vostra comunitat?',
+    compare: 'Han signat aquest equip. Pregunteu a qui guarda el certificat arrel si la seva empremta és:',
+    confirm: 'És la mateixa',
   },
   {
     title: 'Dos certificados raíz',
@@ -29,5 +35,8 @@ export const roots = texts(
     waits:
       'Pida a quien lo guarda que firme este equipo en Proxy inverso. Hasta entonces se usa el suyo.',
     cancel: 'Mantener el mío',
+    first: '¿Es la raíz de su comunidad?',
+    compare: 'Han firmado este equipo. Pregunte a quien guarda el certificado raíz si su huella es:',
+    confirm: 'Es la misma',
   },
 );

@@ -1,5 +1,5 @@
-/** Lets a box that has joined with a root certificate of its own keep it, or take its neighbours'. */
-import { call } from 'cloudy/api';
+/** Lets the owner say which root certificate may sign the box. */
+import { call, get } from 'cloudy/api';
 import { ofModule, useLive } from 'cloudy/live';
 import { plain } from 'cloudy/plain';
 import type { Services } from 'cloudy/types';
@@ -9,6 +9,23 @@ import { roots } from './roots.lang';
 const CONFIG = '/v1/modules/web/config';
 const NAMED = 3;
 
+/** Any member can sign a box, so its first root counts only once the owner has compared it. */
+export function FirstRoot({ root }: { root: string }) {
+  const t = roots();
+  const confirm = async () => call('PUT', CONFIG, { ...(await get<object>(CONFIG)), root });
+  return (
+    <Card title={t.first}>
+      <div class="flow">
+        <p>
+          {t.compare} <code class="wrap">{root}</code>
+        </p>
+        <Button kind="primary" onClick={confirm}>{t.confirm}</Button>
+      </div>
+    </Card>
+  );
+}
+
+/** A box that has joined with a root of its own can keep it, or take its neighbours'. */
 export function OtherRoot({ own }: { own: string }) {
   const t = roots();
   const doors = useLive<Services>('/v1/services?type=door&limit=100', ['service']).value?.services;

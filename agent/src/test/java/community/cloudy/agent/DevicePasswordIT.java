@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import community.cloudy.services.spi.Ports;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -27,10 +32,15 @@ final class DevicePasswordIT {
   @TempDir private Path folder;
   private final List<Process> servers = new ArrayList<>();
   private int port;
+  private HttpServer echo;
+  private String curlEcho;
 
   @AfterEach
   void end() throws Exception {
     servers.forEach(Process::destroyForcibly);
+    if (echo != null) {
+      echo.stop(0);
+    }
     RunningAgent.endServices(folder);
   }
 
@@ -74,6 +84,63 @@ final class DevicePasswordIT {
         ("unshare -m sh -c 'mount --bind hosts /etc/hosts; rclone --ca-cert c.pem --retries 1 --low-level-retries 1 --config /dev/null"
                 + " --webdav-url %s --webdav-user %s --webdav-pass $(rclone obscure %s) %s'")
             .formatted(url, user, password, command));
+  }
+
+  /** Announces a public site that shows its Authorization, and never ends its events. */
+  private String echo(RunningAgent node) throws Exception {
+    echo = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    echo.createContext(
+        "/",
+        exchange -> {
+          exchange.sendResponseHeaders(200, 0);
+          exchange
+              .getResponseBody()
+              .write(
+                  ("got " + exchange.getRequestHeaders().getFirst("Authorization") + "\n")
+                      .getBytes(StandardCharsets.UTF_8));
+          exchange.getResponseBody().flush();
+          if (!exchange.getRequestURI().getPath().equals("/events")) {
+            exchange.close();
+          }
+        });
+    echo.start();
+    node.run("announce", "--type=website", "--name=echo", "--port=" + echo.getAddress().getPort());
+    String curl =
+        "curl -sSN --cacert c.pem --resolve '*:%d:127.0.0.1' https://echo.%s:%1$d"
+            .formatted(port, DOMAIN);
+    await().atMost(SOON).until(() -> said(curl).equals("got null"));
+    return curl;
+  }
+
+  private void aPublicSiteGetsNoDevicePassword(RunningAgent node, String device) throws Exception {
+    curlEcho = echo(node);
+    for (String user : List.of("a", "ab", "abc")) {
+      assertThat(said(curlEcho + " -u " + user + ":" + device)).isEqualTo("got null");
+    }
+    assertThat(said(curlEcho + " -u a:" + device + "+b")).isEqualTo("got Basic YTpi");
+    String ofTheApp = "a:aaaaa-bbbbb-ccccc-ddddd";
+    assertThat(said(curlEcho + " -u " + ofTheApp))
+        .endsWith(Base64.getEncoder().encodeToString(ofTheApp.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  private void aLockEndsAnOpenStream(RunningAgent node, String device) throws Exception {
+    node.run("web", "allow", "echo", "joan");
+    await().atMost(SOON).until(() -> !said(curlEcho).startsWith("got"));
+    Process stream =
+        new Bash(folder)
+            .start(
+                "stream",
+                "%s/events -o events -H 'Accept: text/event-stream' -u joan:%s"
+                    .formatted(curlEcho, device));
+    servers.add(stream);
+    await().atMost(SOON).until(() -> said("cat events").equals("got null"));
+
+    assertThat(node.run("user", "lock", "joan").exit()).isZero();
+
+    await().atMost(SOON).until(() -> !stream.isAlive());
+    await()
+        .atMost(SOON)
+        .until(() -> status("https://echo.%s:%d".formatted(DOMAIN, port)).equals("401"));
   }
 
   @Test
@@ -139,6 +206,9 @@ final class DevicePasswordIT {
                       .formatted(phone, DOMAIN, port)))
           .as("the API")
           .isEqualTo("401");
+
+      aPublicSiteGetsNoDevicePassword(node, other);
+      aLockEndsAnOpenStream(node, other);
 
       assertThat(node.run("device", "rm", "maria", "phone").exit()).isZero();
       for (String way : ways) {

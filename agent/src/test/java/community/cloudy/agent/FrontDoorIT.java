@@ -87,7 +87,7 @@ final class FrontDoorIT {
   }
 
   /** Makes a root, has both nodes signed, and waits until the community can open the app. */
-  private void sign(RunningAgent one) throws Exception {
+  private void sign(RunningAgent one, RunningAgent two) throws Exception {
     Path passphrase = Files.writeString(folder.resolve("passphrase"), "bread and honey\n");
     String root = folder.resolve("root.p12").toString();
     String file = "--password-file=" + passphrase;
@@ -97,6 +97,10 @@ final class FrontDoorIT {
         .contains(
             "Signed the certificate of attic.cloudy.internal, valid until",
             "Signed the certificate of mill.cloudy.internal, valid until");
+    await().atMost(SOON).until(() -> two.run("doctor").output().contains("reverse-proxy root="));
+    assertThat(two.run("web", "sites").output()).doesNotContain("https:");
+    String confirmed = two.run("doctor").output().replaceAll("(?s).*(root=[0-9A-F:]{95}).*", "$1");
+    assertThat(two.run("module", "config", "reverse-proxy", confirmed).exit()).isZero();
     String url = "https://" + SHOP + ":" + atticPort + "/";
     await().atMost(SOON).until(() -> one.run("web", "sites", "--all").output().contains(url));
     said("openssl pkcs12 -in root.p12 -passin file:passphrase -nokeys -cacerts -out all.pem");
@@ -119,7 +123,7 @@ final class FrontDoorIT {
         RunningAgent node = RunningAgent.start("attic", Ports.free(), attic, join, other)) {
       announce(node, "Shop", app.port());
       announce(node, "Talk", app.talkPort());
-      sign(admin);
+      sign(admin, node);
       assertThat(said("dig +short -p " + dns + " @127.0.0.1 any.attic.cloudy.internal"))
           .isEqualTo("127.0.0.1");
 

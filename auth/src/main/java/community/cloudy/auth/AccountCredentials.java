@@ -14,7 +14,8 @@ record AccountCredentials(
     Tokens tokens,
     Invites invites,
     SignIn signIn,
-    Map<String, List<Runnable>> issued) {
+    Map<String, List<Runnable>> issued,
+    Withdrawals withdrawals) {
   private static final int MAX_ISSUED = 1000;
 
   /** Returns the logins of those who could get in, or let somebody in, without a password. */
@@ -25,6 +26,7 @@ record AccountCredentials(
     tokens.list().forEach(token -> logins.add(token.owner()));
     logins.addAll(signIn.devices().ownersAndIssuers());
     logins.addAll(invites.issuers());
+    logins.addAll(withdrawals.followed());
     return logins;
   }
 
@@ -49,6 +51,7 @@ record AccountCredentials(
 
   /** Ends sessions, and logins that wait for a second factor. */
   private void endSessions(String login) {
+    withdrawals.add(login);
     signIn.cancel(login);
     sessions.closeAll(login);
   }

@@ -67,7 +67,9 @@ public final class AccountService implements AutoCloseable {
       Tokens tokens,
       Invites invites) {
     AccountCredentials credentials =
-        new AccountCredentials(sessions, tokens, invites, signIn, new ConcurrentHashMap<>());
+        new AccountCredentials(
+            sessions, tokens, invites, signIn, new ConcurrentHashMap<>(), new Withdrawals());
+    signIn.devices().onRevoke(credentials.withdrawals()::add);
     AccountService service = new AccountService(path, directory, credentials);
     AccountMigration migration =
         new AccountMigration(path.getParent(), service.registry, credentials);
@@ -152,6 +154,11 @@ public final class AccountService implements AutoCloseable {
   /** Returns where the node says what its access rules name. */
   public AccessRules rules() {
     return rules;
+  }
+
+  /** Returns how often people have lost access. */
+  public Withdrawals withdrawals() {
+    return credentials.withdrawals();
   }
 
   /** Returns people's display names and mail addresses. */

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -35,6 +36,7 @@ public final class Devices {
   private final LineFile file;
   private final InstantSource clock;
   private final SecureRandom random;
+  private volatile Consumer<String> onRevoke = owner -> {};
   private volatile List<Entry> entries;
   private volatile Predicate<String> isDistrusted = issuer -> false;
 
@@ -193,6 +195,12 @@ public final class Devices {
     if (!revoke(entry -> entry.isOf(owner) && entry.device().name().equals(name))) {
       throw new AuthException(Code.NOT_FOUND, Message.of("no-such-device"));
     }
+    onRevoke.accept(owner);
+  }
+
+  /** Has {@code listener} told the owner of each device that is revoked by its name. */
+  void onRevoke(Consumer<String> listener) {
+    onRevoke = listener;
   }
 
   /** Ends all of {@code owner}. */

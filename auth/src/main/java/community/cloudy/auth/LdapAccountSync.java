@@ -141,6 +141,9 @@ final class LdapAccountSync {
     if (old.isKnown() && !old.passwordStamp().equals(state.passwordStamp())) {
       credentials.endLogins(account);
     }
+    if (!state.names().containsAll(old.names())) {
+      credentials.withdrawals().add(account.login());
+    }
     if (!old.names().equals(state.names())) {
       credentials.sessions().tellWatchers();
     }

@@ -346,6 +346,16 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
   }
 
   @Override
+  public Optional<Visitor> account(String login) {
+    return names().owner(login).flatMap(this::asVisitor);
+  }
+
+  @Override
+  public long withdrawals(String login) {
+    return people.accounts().withdrawals().of(login);
+  }
+
+  @Override
   public void openedApp(Visitor who) {
     people.accounts().visitors().add(who.login());
   }

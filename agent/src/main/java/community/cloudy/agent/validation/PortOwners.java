@@ -1,15 +1,13 @@
 package community.cloudy.agent.validation;
 
+import community.cloudy.services.spi.workload.SocketTable;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,42 +20,21 @@ import java.util.stream.Stream;
  * @param isAgent whether this process is the node's agent
  */
 record PortOwners(Path state, boolean isAgent) {
-  private static final String TCP_LISTENING = "0A";
-
   record Listener(InetAddress address, String uid, String inode) {}
 
   /** Returns the sockets that conflict with that address. */
   List<Listener> at(InetSocketAddress wanted, boolean alsoUdp) {
-    String port = ":" + HexFormat.of().withUpperCase().toHexDigits((short) wanted.getPort());
-    return Stream.of("tcp", "tcp6", "udp", "udp6")
-        .filter(table -> alsoUdp || table.startsWith("tcp"))
-        .flatMap(
-            table ->
-                rows("/proc/net/" + table, port)
-                    .filter(
-                        row ->
-                            row[1].endsWith(port)
-                                && (table.startsWith("udp") || row[3].equals(TCP_LISTENING))))
-        .map(row -> new Listener(address(row[1].replace(port, "")), row[7], row[9]))
+    return Stream.concat(
+            SocketTable.of("tcp").stream().filter(SocketTable.Row::isListening),
+            alsoUdp ? SocketTable.of("udp").stream() : Stream.empty())
+        .filter(row -> row.local().getPort() == wanted.getPort())
+        .map(row -> new Listener(row.local().getAddress(), row.uid(), row.inode()))
         .filter(
             it ->
                 it.address().isAnyLocalAddress()
                     || wanted.getAddress().isAnyLocalAddress()
                     || it.address().equals(wanted.getAddress()))
         .toList();
-  }
-
-  /** The kernel prints each four bytes as a number in the machine's byte order. */
-  private static InetAddress address(String hex) {
-    ByteBuffer bytes = ByteBuffer.allocate(hex.length() / 2).order(ByteOrder.nativeOrder());
-    for (int i = 0; i < hex.length(); i += 8) {
-      bytes.putInt(HexFormat.fromHexDigits(hex, i, i + 8));
-    }
-    try {
-      return InetAddress.getByAddress(bytes.array());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   /** Returns the process that has locked the state folder. Opening the lock could release it. */
@@ -111,7 +88,6 @@ record PortOwners(Path state, boolean isAgent) {
       return lines.lines().filter(it -> it.contains(containing)).toList().stream()
           .map(it -> it.strip().split("\\s+", -1));
     } catch (IOException e) {
-      // A kernel without IPv6 has no such table.
       return Stream.empty();
     }
   }

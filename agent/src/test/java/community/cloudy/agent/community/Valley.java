@@ -120,7 +120,8 @@ final class Valley implements AutoCloseable {
     String file =
         "--password-file=" + Files.writeString(folder.resolve("words"), "bread and honey\n");
     until(() -> attic.cloudy("web", "requests").contains("cellar"));
-    attic.cloudy("web", "root", "create", root, file);
+    String made = attic.cloudy("web", "root", "create", root, file);
+    cellar.cloudy("module", "config", "web", made.replaceAll("(?s).*([0-9A-F:]{95}).*", "root=$1"));
     attic.cloudy("web", "sign", "attic", "cellar", "--root", root, file);
     sh(
         """

@@ -286,6 +286,20 @@ public interface People {
     throw new UnsupportedOperationException("these accounts take no friends");
   }
 
+  /** Returns an account as rules see it now; empty unless it is active. Never blocks. */
+  default Optional<Visitor> account(String login) {
+    return Optional.empty();
+  }
+
+  /**
+   * Counts how often somebody has lost access since the agent started: by a lock, a new password, a
+   * revoked device, a lower role or a lost group. An account that was asked about is followed in
+   * the directory for the next minutes. Never blocks.
+   */
+  default long withdrawals(String login) {
+    return 0;
+  }
+
   /** Notes that somebody has opened an app; quick, except for their first time. */
   default void openedApp(Visitor who) {}
 

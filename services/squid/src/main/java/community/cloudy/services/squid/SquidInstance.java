@@ -16,6 +16,7 @@ import community.cloudy.services.spi.blocklist.Blocklists;
 import community.cloudy.services.spi.blocklist.Domain;
 import community.cloudy.services.spi.render.ManagedFolder;
 import community.cloudy.services.spi.render.Rights;
+import community.cloudy.services.spi.workload.OpenConnections;
 import community.cloudy.services.squid.conf.FederationList;
 import community.cloudy.services.squid.conf.SquidConf;
 import community.cloudy.services.squid.conf.Surroundings;
@@ -43,6 +44,7 @@ import org.slf4j.LoggerFactory;
 public final class SquidInstance implements ServiceInstance<SquidSettings> {
   private static final Logger log = LoggerFactory.getLogger(SquidInstance.class);
   private static final Duration UPKEEP = Duration.ofSeconds(30);
+  private static final Duration LOST_ACCESS = Duration.ofSeconds(10);
   private static final Duration FOUND_WITHIN = Duration.ofSeconds(3);
   private static final Duration STOPPED_WITHIN = Duration.ofSeconds(15);
   private static final long FULL_LOG = 16 << 20;
@@ -54,6 +56,7 @@ public final class SquidInstance implements ServiceInstance<SquidSettings> {
   private final Workload workload;
   private final SquidFiles files;
   private final LoginDoor door;
+  private final OpenConnections tunnels;
   private final HelperWatch helper = new HelperWatch();
   private final AccessLog accessLog;
   private final Vicinity vicinity;
@@ -67,6 +70,7 @@ public final class SquidInstance implements ServiceInstance<SquidSettings> {
   private final Object learning = new Object();
   private volatile Facts facts = Facts.NONE;
   private ModuleContext.Cancellable upkeep = () -> {};
+  private ModuleContext.Cancellable closing = () -> {};
   private Surroundings tried;
   private Traffic told = Traffic.NONE;
 
@@ -91,7 +95,14 @@ public final class SquidInstance implements ServiceInstance<SquidSettings> {
     included = new IncludedFiles(folders.root(), context.clock());
     around = surroundings(settings, List.of(), folders.readFederation());
     tried = around;
-    door = new LoginDoor(folders.door(), context.people());
+    tunnels =
+        new OpenConnections(
+            context.people(), context.clock(), context.folder().resolve("connections"));
+    door =
+        new LoginDoor(
+            folders.door(),
+            context.people(),
+            (address, login) -> tunnels.admit(address, 0, login, "", settings().recheck()));
     folders.openDoor();
     workload.onChange(this::changed);
   }
@@ -127,6 +138,9 @@ public final class SquidInstance implements ServiceInstance<SquidSettings> {
     browsers.follow();
     refreshBlocklists();
     upkeep = context.every(UPKEEP, this::keepUp);
+    closing =
+        context.every(
+            LOST_ACCESS, () -> tunnels.enforce(workload, it -> it == port, (login, site) -> true));
   }
 
   private void find() {
@@ -385,6 +399,7 @@ public final class SquidInstance implements ServiceInstance<SquidSettings> {
   @Override
   public void stop() {
     upkeep.close();
+    closing.close();
     blocklists.close();
     workload.stop();
     close();
@@ -393,9 +408,11 @@ public final class SquidInstance implements ServiceInstance<SquidSettings> {
   @Override
   public void close() {
     upkeep.close();
+    closing.close();
     blocklists.close();
     workload.close();
     door.close();
+    tunnels.handOver();
     browsers.close();
   }
 }

@@ -7,6 +7,7 @@ import community.cloudy.services.web.certificates.NodeChain;
 import community.cloudy.services.web.login.Doorkeeper;
 import community.cloudy.services.web.login.Places;
 import community.cloudy.services.web.openid.Provider;
+import community.cloudy.services.web.settings.Fingerprint;
 import community.cloudy.services.web.settings.WebSettings;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,7 @@ final class AppliedConfig {
   private volatile Plan.Made made = Plan.Made.NOTHING;
   private volatile Known known = Known.NOTHING;
   private volatile Optional<Plan.Made> tried = Optional.empty();
+  private volatile Optional<NodeChain> unconfirmed = Optional.empty();
   private boolean stopped;
 
   /** Whether Caddy's files lack a maintenance page that {@link #made} has. */
@@ -80,6 +82,10 @@ final class AppliedConfig {
 
   /** One at a time: what is made of settings must not be applied after others have been. */
   synchronized void apply(WebSettings wanted) {
+    if (wanted.root().isPresent()) {
+      unconfirmed.ifPresent(chain -> take(chain, wanted.root()));
+      unconfirmed = Optional.empty();
+    }
     boolean moved = !wanted.zone().equals(settings.zone());
     OwnCertificate certificate =
         moved ? new OwnCertificate(folders, label, wanted.zone().text()) : own;
@@ -139,9 +145,20 @@ final class AppliedConfig {
     }
   }
 
+  /** Takes what was fetched from another node; a first root waits for the owner to confirm it. */
   void take(NodeChain chain) {
+    take(chain, settings.root());
+  }
+
+  private void take(NodeChain chain, Optional<Fingerprint> root) {
     try {
-      own.accept(chain, settings.root());
+      if (root.isEmpty() && own.chain().isEmpty()) {
+        chain.check(label, settings.zone().text(), own.key());
+        unconfirmed = Optional.of(chain);
+        context.changed();
+        return;
+      }
+      own.accept(chain, root);
       log.info("Installed a signed certificate name={} until={}", chain.name(), chain.ends());
       learn(before -> before.doubting(""));
     } catch (IllegalArgumentException e) {
@@ -159,6 +176,13 @@ final class AppliedConfig {
   /** Waits for a reload in progress, which would fail without Caddy and roll its files back. */
   synchronized void stop() {
     stopped = true;
+  }
+
+  /** Returns the fingerprint of the root that has signed this node and waits for its owner. */
+  Optional<String> unconfirmedRoot() {
+    return unconfirmed
+        .filter(any -> own.chain().isEmpty())
+        .map(it -> NodeChain.fingerprint(it.root()));
   }
 
   WebSettings settings() {

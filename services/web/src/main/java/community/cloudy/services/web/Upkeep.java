@@ -64,6 +64,7 @@ final class Upkeep {
 
   private void keepUp() {
     if (ticks % RELAYS.dividedBy(PERIOD) == 0) {
+      doorkeeper.closeLostStreams(web.workload());
       web.outside().askRelays();
     }
     if (ticks % PublicCertificate.PERIOD.dividedBy(PERIOD) == 0) {

@@ -202,6 +202,10 @@ public final class WebInstance
     return canShare(applied.made().door(), port);
   }
 
+  Workload workload() {
+    return workload;
+  }
+
   boolean works() {
     return workload.state().health().state() == Health.State.OK;
   }
@@ -408,6 +412,11 @@ public final class WebInstance
             all.entrySet().stream().map(it -> Issue.failing(it.getKey(), it.getValue(), now)),
             acme.issues(applied.settings().publicCertificate()).stream(),
             sites.unknownLogins(applied.made().lodgers().allowed(), access().translator()),
+            unconfirmedRoot().stream()
+                .map(
+                    root ->
+                        Issue.warning("root certificate", Message.of("root-unconfirmed"), now)
+                            .withFix(Message.of("root-unconfirmed-fix", root))),
             sites.homeShutOut(applied.made().door(), applied.settings().home()),
             sites.refusedForms(doorkeeper.refusedForms(), applied.settings().home().nullOrigin()))
         .flatMap(it -> it)
@@ -459,6 +468,10 @@ public final class WebInstance
     all.keySet().removeAll(made().sites().byId().keySet());
     context.containerServices().forEach(it -> all.remove(it.spec().id()));
     return all;
+  }
+
+  Optional<String> unconfirmedRoot() {
+    return applied.unconfirmedRoot();
   }
 
   Published published() {

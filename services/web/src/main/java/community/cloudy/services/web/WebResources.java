@@ -77,6 +77,8 @@ final class WebResources {
       @Doc("Always true: all nodes accept a root that excludes public domains.")
           boolean allTakeExclusions,
       @Doc("The fingerprint of the root certificate that signed this node.") Optional<String> root,
+      @Doc("That of a root which has signed it, and counts once it is the setting root.")
+          Optional<String> unconfirmedRoot,
       Optional<Instant> ends,
       @Doc("Where people log in on the home network, without HTTPS.") Optional<String> home) {}
 
@@ -255,6 +257,7 @@ final class WebResources {
             door.first().url("", door.httpPort(), door.httpsPort()),
             true,
             chain.map(it -> NodeChain.fingerprint(it.root())),
+            web.unconfirmedRoot(),
             chain.map(NodeChain::ends),
             door.homeUrl()));
   }

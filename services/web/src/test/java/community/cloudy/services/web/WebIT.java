@@ -234,6 +234,10 @@ final class WebIT {
       bed.catalogue.set(List.of(bed.announced("shop", "web-app", ""), signs));
 
       String installed = "http://attic.cloudy.internal/root.crt";
+      String fingerprint = NodeChain.fingerprint(root.root());
+      await().atMost(SOON).until(() -> door.issues().toString().contains(fingerprint));
+      assertThat(door.own().chain()).isEmpty();
+      door.reload(bed.settings("root: '" + fingerprint + "'"));
       await().atMost(SOON).until(() -> bed.curl(installed).startsWith("-----BEGIN CERTIFICATE"));
       Path anchor = Files.writeString(folder.resolve("root.pem"), bed.curl(installed));
       String url = "https://" + SHOP + ":" + bed.secure + "/";

@@ -2,6 +2,7 @@ package community.cloudy.services.squid.login;
 
 import community.cloudy.services.spi.People;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -10,8 +11,10 @@ final class Answers {
   private static final int MAX_MARKS = 200;
 
   private final People people;
+  private final BiConsumer<String, String> admitted;
 
-  Answers(People people) {
+  Answers(People people, BiConsumer<String, String> admitted) {
+    this.admitted = admitted;
     this.people = people;
   }
 
@@ -28,6 +31,7 @@ final class Answers {
     }
     People.Login login = people.login(question.login(), question.password(), question.address());
     if (login instanceof People.Known known) {
+      admitted.accept(question.address(), known.name());
       return channel + " OK is_=" + marks(known);
     }
     if (login instanceof People.Unavailable none) {

@@ -25,6 +25,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,10 +57,11 @@ public final class LoginDoor implements AutoCloseable {
   /**
    * Opens the socket; one that is left there from before is replaced.
    *
+   * @param admitted is told the address and the login of whoever has the right password
    * @throws ServiceException if it cannot be made
    */
-  public LoginDoor(Path socket, People people) {
-    this.answers = new Answers(people);
+  public LoginDoor(Path socket, People people, BiConsumer<String, String> admitted) {
+    this.answers = new Answers(people, admitted);
     workers.allowCoreThreadTimeOut(true);
     try {
       Files.deleteIfExists(socket);

@@ -75,7 +75,7 @@ final class LoginPipeIT {
 
   @Test
   void answersEachChannelByWhatTheNodeKnows() throws IOException {
-    try (LoginDoor door = new LoginDoor(socket(), people)) {
+    try (LoginDoor door = new LoginDoor(socket(), people, (address, login) -> {})) {
       ask("0 maria right 10.1.2.3");
       ask("1 maria wrong 10.1.2.3");
       ask("2 nobody %zz 10.1.2.3");
@@ -119,12 +119,12 @@ final class LoginPipeIT {
           }
           return new People.Refused();
         };
-    try (LoginDoor door = new LoginDoor(socket(), slow)) {
+    try (LoginDoor door = new LoginDoor(socket(), slow, (address, login) -> {})) {
       ask("7 maria right 10.1.2.3");
       await().until(() -> door.asked() == 1);
     }
     ask("8 maria right 10.1.2.3");
-    try (LoginDoor door = new LoginDoor(socket(), people)) {
+    try (LoginDoor door = new LoginDoor(socket(), people, (address, login) -> {})) {
       await().until(() -> door.asked() == 2);
       await().until(() -> answers.size() == 2);
       assertThat(answers).allMatch(answer -> answer.matches("[78] OK is_=.*"));
@@ -133,7 +133,7 @@ final class LoginPipeIT {
 
   @Test
   void answersHundredsAtOnce() throws IOException {
-    try (LoginDoor door = new LoginDoor(socket(), people)) {
+    try (LoginDoor door = new LoginDoor(socket(), people, (address, login) -> {})) {
       for (int i = 100; i < 900; i++) {
         ask(i + " maria right 10.1.2.3");
       }

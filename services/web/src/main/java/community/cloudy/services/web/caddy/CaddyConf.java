@@ -388,7 +388,10 @@ public final class CaddyConf {
       routes.add(Json.route(List.of(top), Json.to(Json.plain(path))));
     }
     List<ObjectNode> handlers = new ArrayList<>(List.of(without(MANY_CLAIMS), withoutClaims()));
-    login.ifPresent(guard -> handlers.add(guard.handler(site)));
+    login
+        .map(guard -> guard.handler(site))
+        .or(() -> door.guard().map(Guard::stripper))
+        .ifPresent(handlers::add);
     // After the login, so that strangers learn nothing about a private site.
     maintenance.filter(any -> login.isPresent()).ifPresent(handlers::add);
     handlers.add(proxy);

@@ -32,6 +32,12 @@ public record Guard(
   /** What is asked by {@code GET}, with {@code X-Forwarded-Method} and {@code -Uri}. */
   public static final String ASK = "/ask";
 
+  /** What is asked instead before a public site gets what may be a device password. */
+  public static final String STRIP = "/strip";
+
+  /** The header with the client's address and port, if it asks for a WebSocket or for events. */
+  public static final String STREAM = "X-Cloudy-Stream";
+
   /** Paths of the door's own, at each name. */
   public static final String OWN = "/.cloudy/";
 
@@ -67,6 +73,10 @@ public record Guard(
 
   private static final String DEVICE_PATH = "^/\\.cloudy/device/([A-Za-z0-9-]+)/?";
   private static final String KNOWN = "known";
+
+  /** Three hyphens, five bytes apart, at each of the three alignments of Base64. */
+  private static final String BASIC_DEVICE =
+      "(L[Q-Za-f].{6}){2}L[Q-Za-f]|([CSiy][0-3].{6}){2}[CSiy][0-3]|(t.{7}){2}t";
 
   /** The login, in the answer and to the site. */
   public static final String USER = "Remote-User";
@@ -136,26 +146,62 @@ public record Guard(
 
   /** Returns what finds out who calls a site: by a note, or else by asking. */
   ObjectNode handler(Site site) {
+    ObjectNode noted =
+        Json.route(streams(), Json.handler("vars").put(STREAM, "{http.request.remote}"))
+            .without("terminal");
     if (!home.isEmpty()) {
       // A note does not say which device its cookie is for.
-      return question();
+      return Json.all(noted, Json.route(List.of(), question(ASK)).without("terminal"));
     } else if (!isTold(site)) {
-      return Json.all(Note.period(), Json.passing(Json.not(Note.left(notes)), question()));
+      return Json.all(noted, Note.period(), askUnless(Note.left(notes)));
     }
     ObjectNode known = Json.object();
     Json.texts(known.putObject("vars"), KNOWN, List.of("yes"));
-    return Json.all(Note.period(), Note.reader(notes), Json.passing(Json.not(known), question()));
+    return Json.all(noted, Note.period(), Note.reader(notes), askUnless(known));
   }
 
-  private ObjectNode question() {
+  /** Matches the requests that stay open, of which the agent must know. */
+  private static List<ObjectNode> streams() {
+    return List.of(
+        header("Upgrade", "*"),
+        header("Sec-Websocket-Version", "*"),
+        header("Accept", "*text/event-stream*"));
+  }
+
+  private static ObjectNode header(String name, String value) {
+    ObjectNode match = Json.object();
+    Json.texts(match.putObject("header"), name, List.of(value));
+    return match;
+  }
+
+  private ObjectNode askUnless(ObjectNode known) {
+    List<ObjectNode> any = new ArrayList<>(streams());
+    any.add(Json.not(known));
+    return Json.route(any, question(ASK)).without("terminal");
+  }
+
+  /**
+   * Keeps device passwords from a site that asks for none. Other requests do not need the agent.
+   */
+  ObjectNode stripper() {
+    ObjectNode match = Json.object();
+    match
+        .putObject("header_regexp")
+        .putObject("Authorization")
+        .put("pattern", "^(?i:Basic) .*(?:" + BASIC_DEVICE + ")");
+    return Json.all(Json.passing(match, question(STRIP)));
+  }
+
+  private ObjectNode question(String path) {
     ObjectNode ask = proxy();
     // A visitor waits for an agent that restarts. A reload ends the retries, so one must reach the
     // new agent before it has checked its first configuration.
     ask.putObject("load_balancing").put("try_duration", "30s").put("try_interval", "20ms");
-    ask.putObject("rewrite").put("method", "GET").put("uri", ASK);
+    ask.putObject("rewrite").put("method", "GET").put("uri", path);
     ObjectNode more = (ObjectNode) ask.at("/headers/request/set");
     more.putArray("X-Forwarded-Method").add("{http.request.method}");
     more.putArray("X-Forwarded-Uri").add("{http.request.uri}");
+    more.putArray(STREAM).add("{http.vars." + STREAM + "}");
     ObjectNode without = Json.handler("headers");
     without.putObject("request").putArray("delete").add("Authorization");
     ObjectNode with = Json.handler("headers");

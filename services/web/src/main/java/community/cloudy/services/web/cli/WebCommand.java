@@ -190,6 +190,9 @@ public final class WebCommand implements Runnable {
               .formatted(root.zone(), Printable.of(answer.path("zone").asText())));
     }
     chosen.forEach(one -> sign(root, one, life));
+    cloudy.say(
+        "The owner of another node confirms a new root once, in the dashboard or with: cloudy module config reverse-proxy root="
+            + NodeChain.fingerprint(root.root()));
   }
 
   private void write(Path file, NodeChain chain) {

@@ -20,9 +20,12 @@ record DevicePassword(String password, int status, String forApp) {
    */
   static Optional<DevicePassword> of(Asked asked) {
     String own = asked.header(Guard.DEVICE);
-    if (!own.isEmpty()) {
-      return Optional.of(new DevicePassword(own, Guard.AS_IT_IS, ""));
-    }
+    return own.isEmpty()
+        ? ofBasic(asked)
+        : Optional.of(new DevicePassword(own, Guard.AS_IT_IS, ""));
+  }
+
+  static Optional<DevicePassword> ofBasic(Asked asked) {
     String[] basic = basic(asked.header("Authorization")).split(":", 2);
     if (basic.length < 2) {
       return Optional.empty();

@@ -6,9 +6,11 @@ import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.People;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
+import community.cloudy.services.spi.Workload;
 import community.cloudy.services.spi.render.Rights;
 import community.cloudy.services.spi.web.Exchange;
 import community.cloudy.services.spi.web.Listener;
+import community.cloudy.services.spi.workload.OpenConnections;
 import community.cloudy.services.web.caddy.Guard;
 import community.cloudy.services.web.caddy.Home;
 import community.cloudy.services.web.caddy.MaintenancePage;
@@ -17,6 +19,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +29,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Answers Caddy, and nobody else, who may pass; there is no server until it is needed. */
 public final class Doorkeeper implements AutoCloseable {
@@ -33,6 +38,8 @@ public final class Doorkeeper implements AutoCloseable {
   private static final int FIRST_PORT = 61_000;
 
   private static final int PORTS = 4_000;
+  private static final Pattern CLIENT =
+      Pattern.compile("\\[?([0-9A-Fa-f.:]+)(?:%[^\\]]*)?]?:([0-9]{1,5})");
   private static final long FIRST_SITES_SECONDS = 5;
 
   private final CountDownLatch serving = new CountDownLatch(1);
@@ -44,6 +51,8 @@ public final class Doorkeeper implements AutoCloseable {
   private final String healthToken;
   private final Listener server = new Listener(this::handle);
   private final Notes notes;
+  private final People people;
+  private final OpenConnections streams;
   private final ModuleContext.Cancellable leaving;
   private volatile Places places = new Places(Map.of(), Set.of(), Set.of(), 443);
 
@@ -64,12 +73,14 @@ public final class Doorkeeper implements AutoCloseable {
     FamilyPage own = new FamilyPage(at -> at.isOutside() ? at.host() : context.title(), tiles);
     FamilyPage foreign = new FamilyPage(Origin::host, tiles);
     gates =
-        (people, provider) ->
-            new Gate(people, context.random(), context.clock(), seal, provider, foreign);
+        (lodgers, provider) ->
+            new Gate(lodgers, context.random(), context.clock(), seal, provider, foreign);
     gate = new Gate(context.people(), context.random(), context.clock(), seal, openid, own);
 
     notes = new Notes(Opaque.hash("notes " + key).substring(0, 22), caddy, context.clock());
-    leaving = context.people().onLeave(notes::clear);
+    people = context.people();
+    streams = new OpenConnections(people, context.clock(), context.folder().resolve("connections"));
+    leaving = people.onLeave(notes::clear);
   }
 
   /** Returns what Caddy proves itself by: the same as long as the key is. */
@@ -183,16 +194,43 @@ public final class Doorkeeper implements AutoCloseable {
     awaitSites();
     if (asked.isHome()) {
       // Other nodes' apps are not served there, and a note does not say which device it is for.
-      return gate.answer(asked, places);
+      return own(asked);
     }
     int turn = notes.turn();
-    Answer answer = others.apply(asked).orElseGet(() -> gate.answer(asked, places));
+    Answer answer = others.apply(asked).orElseGet(() -> own(asked));
     if (asked.path().equals(Guard.ASK) && answer.status() == Answer.PASSES) {
       String pass = asked.cookie(Note.COOKIE).orElse("");
       notes.leave(
           new Note(asked.host(), pass, Guard.WHO.stream().map(answer::header).toList()), turn);
     }
     return answer;
+  }
+
+  private Answer own(Asked asked) {
+    Answer answer = gate.answer(asked, places);
+    Matcher client = CLIENT.matcher(asked.header(Guard.STREAM));
+    if (asked.path().equals(Guard.ASK) && answer.status() / 100 == 2 && client.matches()) {
+      streams.admit(
+          client.group(1),
+          Integer.parseInt(client.group(2)),
+          answer.header(Guard.USER),
+          asked.host() + " " + asked.header(Guard.HOME),
+          Duration.ZERO);
+    }
+    return answer;
+  }
+
+  /** Closes the WebSockets and event streams of people who may no longer open their site. */
+  public void closeLostStreams(Workload caddy) {
+    streams.enforce(
+        caddy,
+        port -> true,
+        (login, site) -> {
+          String[] parts = site.split(" ", 2);
+          return new Origin(places, parts[0], parts[1])
+              .site().filter(it -> it.allowed().isPresent()).stream()
+                  .allMatch(it -> people.account(login).filter(it::admits).isPresent());
+        });
   }
 
   /** The port opens a moment before the first sites are known. */
@@ -213,6 +251,7 @@ public final class Doorkeeper implements AutoCloseable {
   @Override
   public void close() {
     leaving.close();
+    streams.handOver();
     server.close();
   }
 }

@@ -63,7 +63,9 @@ final class Gate {
   Answer answer(Asked asked, Places places) {
     Origin at = Origin.of(asked, places);
     Optional<Place> place = at.site();
-    if (asked.path().equals(Guard.ASK)) {
+    if (asked.path().equals(Guard.STRIP)) {
+      return stripped(asked);
+    } else if (asked.path().equals(Guard.ASK)) {
       return place
           .filter(site -> site.allowed().isPresent())
           .map(site -> judge(asked, site, at))
@@ -140,6 +142,14 @@ final class Gate {
                 site.admits(who)
                     ? passing(sent.status(), who, site).with(Guard.FOR_APP, sent.forApp())
                     : Pages.of(asked).says(403, "refused", who.login(), site.title()));
+  }
+
+  private Answer stripped(Asked asked) {
+    return DevicePassword.ofBasic(asked)
+        .filter(sent -> people.device(sent.password()).isPresent())
+        .map(
+            sent -> new Answer(sent.status(), "", "", List.of()).with(Guard.FOR_APP, sent.forApp()))
+        .orElseGet(() -> new Answer(Guard.AS_IT_IS, "", "", List.of()));
   }
 
   private static Answer passing(int status, Visitor who, Place site) {

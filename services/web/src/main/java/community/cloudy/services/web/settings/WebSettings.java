@@ -31,12 +31,10 @@ public record WebSettings(
         List<CertificateFiles> certificates,
     @Setting(
             value =
-                "Fingerprint of the only CA that may sign this node's certificate; by"
-                    + " default the first that signs it",
-            ca = "L'única arrel que pot avalar aquest node; cap vol dir la primera que ho fa",
+                "Fingerprint of the only CA that may sign this node's certificate; by default the one that did before",
+            ca = "L'única arrel que pot avalar aquest node; cap vol dir la que ja ho ha fet",
             es =
-                "La única raíz que puede avalar este nodo; ninguna significa la primera que lo"
-                    + " hace")
+                "La única raíz que puede avalar este nodo; ninguna significa la que ya lo ha hecho")
         Optional<Fingerprint> root,
     @Setting(
             value = "Serve the dashboard through the reverse proxy",
