@@ -60,7 +60,7 @@ final class GraphsIT {
                 devices:
                   - {id: here, title: This machine, address: 127.0.0.1, credential: lab, ports: [lo]}
                   - {id: twin, address: 127.0.0.1, credential: lab, ports: [lo]}
-                snpservices: {port: %d}
+                snpservices: {port: %d, all_devices: true}
             """
             .formatted(snmp, folder.resolve("community"), port);
   }

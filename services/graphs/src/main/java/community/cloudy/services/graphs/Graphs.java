@@ -180,7 +180,12 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
     InetSocketAddress address = new InetSocketAddress(listening, wanted.snpservices().port());
     try {
       return Optional.of(
-          new SnpServer(address, watch::inventory, store, context.clock(), wanted.snpservices()));
+          new SnpServer(
+              address,
+              wanted.snpservices().allDevices() ? watch::inventory : watch::imported,
+              store,
+              context.clock(),
+              wanted.snpservices()));
     } catch (IOException e) {
       throw new ServiceException(Code.CONFLICT, Message.of("graphs-port-unusable", address, e), e);
     }

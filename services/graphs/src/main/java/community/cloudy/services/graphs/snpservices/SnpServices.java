@@ -143,7 +143,7 @@ final class SnpServices {
 
   /** Returns the badge of a device: the last hour's last sample, and the share of the week. */
   Badge badge(Query query) throws IOException {
-    String device = query.text("device").filter(id -> ID.matcher(id).matches()).orElse("0");
+    String device = query.text("device").filter(this::isServed).orElse("0");
     Answers hour = stats.pings(device, HOUR, now());
     Answers week = stats.pings(device, WEEK, now());
     boolean up = week.samples() > 0 && week.lastShare() > 0;
@@ -151,6 +151,11 @@ final class SnpServices {
     String last = hour.samples() > 0 ? stats.clock(hour.last()) : "--:--";
     boolean brief = query.text("format").filter("short"::equals).isPresent();
     return new Badge(up, brief ? "" : last, share);
+  }
+
+  /** The store also has the measurements of devices that are not for strangers. */
+  private boolean isServed(String device) {
+    return inventory.get().device(device).isPresent();
   }
 
   private Reply stats(Query query) throws IOException {
@@ -166,13 +171,13 @@ final class SnpServices {
                   .filter(id -> ID.matcher(id).matches())
                   .distinct()
                   .toList()
-              : stats.fresh(now);
+              : stats.fresh(now).stream().filter(this::isServed).toList();
       if (!query.has("devices") && devices.isEmpty()) {
         return Reply.text("There are no statistics at this server\n");
       }
       long from = query.time("traffic_start", -YEAR, now);
       long to = query.time("traffic_end", -RECENT, now);
-      return Reply.text(stats.lines(devices, now, from, to));
+      return Reply.text(stats.lines(devices, this::isServed, now, from, to));
     } finally {
       counting.release();
     }

@@ -35,7 +35,13 @@ public record SnpSettings(
             es = "Id de este servidor de gráficas (servicio SNPgraphs) en guifi.net",
             pattern = "[0-9]{1,10}",
             form = "a number")
-        Optional<String> serverId) {
+        Optional<String> serverId,
+    @Setting(
+            value = "Also show everybody the devices that no imported list names",
+            ca = "Mostra a tothom també els aparells que no són en cap llista importada",
+            es = "Muestra a todos también los aparatos que no están en ninguna lista importada",
+            fallback = "false")
+        boolean allDevices) {
 
   /**
    * A time zone.

@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
@@ -77,8 +78,9 @@ final class Stats {
         : format.format(Instant.ofEpochSecond(seconds.getAsLong()).atZone(zone));
   }
 
-  /** Returns the lines of some devices, in the order of their numbers. */
-  String lines(List<String> devices, long now, long trafficFrom, long trafficTo)
+  /** Returns the lines of some devices, in the order of their numbers; others look unknown. */
+  String lines(
+      List<String> devices, Predicate<String> isServed, long now, long trafficFrom, long trafficTo)
       throws IOException {
     StringBuilder lines = new StringBuilder();
     Map<String, List<FileName>> files =
@@ -86,6 +88,10 @@ final class Stats {
             .filter(name -> name.kind() == FileName.Kind.TRAF)
             .collect(Collectors.groupingBy(FileName::device));
     for (String device : sorted(devices)) {
+      if (!isServed.test(device)) {
+        lines.append(device).append("|0,0,0.00,0,,,0\n");
+        continue;
+      }
       lines.append(device).append(line(device, now));
       for (FileName name : files.getOrDefault(device, List.of())) {
         lines.append(traffic(name, trafficFrom, trafficTo));

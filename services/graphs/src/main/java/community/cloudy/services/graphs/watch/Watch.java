@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,7 @@ public final class Watch {
   private volatile Sources settings;
   private volatile Inventory listed = Inventory.EMPTY;
   private volatile Inventory complete = Inventory.EMPTY;
+  private volatile Inventory imported = Inventory.EMPTY;
   private volatile boolean stale;
   private volatile List<SourceState> states = List.of();
 
@@ -172,6 +174,18 @@ public final class Watch {
     Map<String, Device> devices = new LinkedHashMap<>();
     listed.all().forEach(device -> devices.put(device.id(), ports.with(device)));
     complete = new Inventory(devices, listed.nodes());
+    Set<String> ids = new HashSet<>();
+    List.of("cnml", "csv").forEach(it -> read(it).devices().forEach(one -> ids.add(one.id())));
+    devices.keySet().retainAll(ids);
+    imported = new Inventory(devices, listed.nodes());
+  }
+
+  /** Returns those of {@link #inventory} that an imported list names. */
+  public Inventory imported() {
+    if (stale) {
+      complete();
+    }
+    return imported;
   }
 
   /** Returns the devices as their sources name them: what to give to {@link #numbered}. */

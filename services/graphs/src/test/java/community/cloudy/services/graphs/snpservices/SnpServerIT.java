@@ -60,7 +60,7 @@ final class SnpServerIT {
             () -> inventory,
             store,
             () -> Instant.ofEpochSecond(Community.NOW),
-            new SnpSettings(true, 8096, new SnpSettings.Zone("UTC"), Optional.empty()));
+            new SnpSettings(true, 8096, new SnpSettings.Zone("UTC"), Optional.empty(), false));
   }
 
   @AfterEach

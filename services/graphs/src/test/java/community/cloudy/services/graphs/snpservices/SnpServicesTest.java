@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The texts that guifi.net's site reads, to the byte. */
 final class SnpServicesTest {
   private static final SnpSettings SETTINGS =
-      new SnpSettings(true, 8096, new SnpSettings.Zone("UTC"), Optional.of("6579"));
+      new SnpSettings(true, 8096, new SnpSettings.Zone("UTC"), Optional.of("6579"), false);
 
   @TempDir Path folder;
   private Store store;
@@ -105,7 +105,7 @@ final class SnpServicesTest {
   @Test
   void datesAreOfTheZoneThatIsSet() throws IOException {
     Stats stats = new Stats(store, new SnpSettings.Zone("Europe/Madrid").id());
-    assertThat(stats.lines(List.of("7"), Community.NOW, 0, 0))
+    assertThat(stats.lines(List.of("7"), any -> true, Community.NOW, 0, 0))
         .contains("2025/11/29 12:55,20251129,12:55");
   }
 
@@ -221,7 +221,8 @@ final class SnpServicesTest {
     ObjectMapper json = new ObjectMapper();
     SnpSettings plain = Settings.bind(SnpSettings.class, json.readTree("{}"));
     assertThat(plain)
-        .isEqualTo(new SnpSettings(true, 8096, new SnpSettings.Zone("UTC"), Optional.empty()));
+        .isEqualTo(
+            new SnpSettings(true, 8096, new SnpSettings.Zone("UTC"), Optional.empty(), false));
     assertThat(Settings.bind(SnpSettings.class, Settings.json(plain))).isEqualTo(plain);
     assertThatThrownBy(
             () -> Settings.bind(SnpSettings.class, json.readTree("{\"zone\":\"Mars/One\"}")))

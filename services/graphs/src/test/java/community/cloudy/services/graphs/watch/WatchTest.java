@@ -63,6 +63,18 @@ final class WatchTest {
       "'credentials': [{'name': 'pub', 'networks': ['10.1.0.0/16']}, {'name': 'deep'}]";
 
   @Test
+  void aDeviceThatWasAddedByHandIsNotAmongTheImported() throws IOException {
+    Path csv = file("c.csv", "2,#List,10.1.0.9,Working\n");
+    Watch watch =
+        watch(
+            "{'devices': [{'id': 'tablet', 'address': '192.168.1.60'}], 'csv': {'source': '%s'}}"
+                .formatted(csv));
+
+    assertThat(watch.inventory().devices()).containsOnlyKeys("tablet", "2");
+    assertThat(watch.imported().devices()).containsOnlyKeys("2");
+  }
+
+  @Test
   void letsThePersonsWordStandBeforeThatOfTheSources() throws IOException {
     Path cnml =
         file(
