@@ -14,7 +14,7 @@ export const video = texts(
     title: 'Title',
     source: 'Source',
     sourceHint:
-      'file:/srv/video/film.ts, rtsp://10.1.2.3/live, http://…, rtmp://0.0.0.0:1935/live/KEY, srt://0.0.0.0:9000, udp://239.1.2.3:5000 or device:/dev/video0',
+      'file:/srv/video/film.ts, rtsp://10.1.2.3/live, http://…, rtmp://0.0.0.0:1935/live/KEY, srt://0.0.0.0:9000?passphrase=KEY, udp://239.1.2.3:5000?sources=10.1.2.3 or device:/dev/video0',
     kbit: 'At most kbit/s (empty: as the settings say)',
     join: 'Watch',
     relay: 'Pass on',
@@ -64,7 +64,7 @@ export const video = texts(
     title: 'Títol',
     source: 'Font',
     sourceHint:
-      'file:/srv/video/film.ts, rtsp://10.1.2.3/live, http://…, rtmp://0.0.0.0:1935/live/CLAU, srt://0.0.0.0:9000, udp://239.1.2.3:5000 o device:/dev/video0',
+      'file:/srv/video/film.ts, rtsp://10.1.2.3/live, http://…, rtmp://0.0.0.0:1935/live/CLAU, srt://0.0.0.0:9000?passphrase=CLAU, udp://239.1.2.3:5000?sources=10.1.2.3 o device:/dev/video0',
     kbit: 'Com a molt kbit/s (buit: com diu la configuració)',
     join: 'Mira',
     relay: 'Reemet',
@@ -108,7 +108,7 @@ export const video = texts(
     title: 'Título',
     source: 'Fuente',
     sourceHint:
-      'file:/srv/video/film.ts, rtsp://10.1.2.3/live, http://…, rtmp://0.0.0.0:1935/live/CLAVE, srt://0.0.0.0:9000, udp://239.1.2.3:5000 o device:/dev/video0',
+      'file:/srv/video/film.ts, rtsp://10.1.2.3/live, http://…, rtmp://0.0.0.0:1935/live/CLAVE, srt://0.0.0.0:9000?passphrase=CLAVE, udp://239.1.2.3:5000?sources=10.1.2.3 o device:/dev/video0',
     kbit: 'Como mucho kbit/s (vacío: como dice la configuración)',
     join: 'Ver',
     relay: 'Reemitir',

@@ -97,16 +97,8 @@ record Ffmpeg(Path program) {
               source.text());
       case RTMP ->
           List.of("-protocol_whitelist", protocols(source), "-f", "flv", "-i", source.text());
-      case SRT ->
+      case SRT, UDP ->
           List.of("-protocol_whitelist", protocols(source), "-f", "mpegts", "-i", source.url());
-      case UDP ->
-          List.of(
-              "-protocol_whitelist",
-              protocols(source),
-              "-f",
-              "mpegts",
-              "-i",
-              source.text() + "?overrun_nonfatal=1");
       case BROWSER -> throw new IllegalArgumentException("a browser's pieces come by a port");
     };
   }

@@ -2,6 +2,7 @@ package community.cloudy.services.peerstreamer;
 
 import community.cloudy.base.InvalidValueException;
 import community.cloudy.base.Message;
+import community.cloudy.services.spi.ServiceException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;
@@ -27,6 +28,12 @@ record Source(String text) {
   private static final Pattern PASSWORD = Pattern.compile("(?i)(pass(word|wd)?|pwd?)(=|%3D)");
   private static final Pattern RTMP_LISTENER =
       Pattern.compile("rtmp://0\\.0\\.0\\.0:[0-9]+/[\\w-]+/([\\w-]{10,60})");
+  private static final Pattern SENDERS =
+      Pattern.compile("sources=[0-9A-Fa-f:.]+(,[0-9A-Fa-f:.]+){0,15}");
+  private static final Pattern SRT_LISTENER = Pattern.compile("[?&]mode=(listener|rendezvous)");
+  private static final Pattern PASSPHRASE = Pattern.compile("[?&]passphrase=([^&]*)");
+  private static final int SHORTEST_PASSPHRASE = 10;
+  private static final int LONGEST_PASSPHRASE = 79;
   private static final Pattern TYPE =
       Pattern.compile("browser:video/(webm|mp4)(;codecs=[A-Za-z0-9.,]{1,64})?");
 
@@ -122,10 +129,36 @@ record Source(String text) {
 
   /** Returns the URL as ffmpeg is to open it. */
   String url() {
-    if (scheme() != Scheme.SRT || !takesConnection()) {
+    if (scheme() == Scheme.UDP) {
+      // Whatever the host is, ffmpeg listens on every address unless it is told one.
+      return text + (text.contains("?") ? "&" : "?localaddr=127.0.0.1&") + "overrun_nonfatal=1";
+    } else if (scheme() != Scheme.SRT || !takesConnection()) {
       return text;
     }
     return text + (text.contains("?") ? "&" : "?") + "mode=listener";
+  }
+
+  /**
+   * Refuses an input to which strangers could send video. The constructor does not, because the
+   * channels of earlier releases must be read in order to say so.
+   */
+  Source requireKnownSenders() {
+    if (scheme() == Scheme.UDP
+        && !text.contains("?")
+        && !uri(text).getHost().matches("127\\.0\\.0\\.1|localhost")) {
+      throw new ServiceException(
+          ServiceException.Code.INVALID, Message.of("udp-needs-senders", text));
+    } else if (scheme() == Scheme.SRT) {
+      Matcher passphrase = PASSPHRASE.matcher(text);
+      boolean isGiven = passphrase.find();
+      int length = isGiven ? passphrase.group(1).replaceAll("%..", "_").length() : 0;
+      boolean isNeeded = isGiven || takesConnection() || SRT_LISTENER.matcher(text).find();
+      if (isNeeded && (length < SHORTEST_PASSPHRASE || length > LONGEST_PASSPHRASE)) {
+        throw new ServiceException(
+            ServiceException.Code.INVALID, Message.of("srt-needs-passphrase"));
+      }
+    }
+    return this;
   }
 
   /** Returns the file or the device. */
@@ -151,7 +184,9 @@ record Source(String text) {
     if (!isPlace || text.chars().anyMatch(c -> c > '~')) {
       throw new InvalidValueException(Message.of("source-needs-host"));
     }
-    boolean isBare = uri.getRawUserInfo() == null && uri.getRawQuery() == null;
+    boolean isBare =
+        uri.getRawUserInfo() == null
+            && (uri.getRawQuery() == null || SENDERS.matcher(uri.getRawQuery()).matches());
     if (scheme == Scheme.UDP && (!isBare || uri.getPort() < 1)) {
       throw new InvalidValueException(Message.of("source-udp-form"));
     }
@@ -174,6 +209,7 @@ record Source(String text) {
   /** Tells whether it may hold what others must not see. */
   boolean isSecret() {
     return scheme().isUrl()
+        && scheme() != Scheme.UDP
         && (uri(text).getRawUserInfo() != null
             || uri(text).getRawQuery() != null
             || hasLoginInPath());

@@ -261,7 +261,8 @@ record Tools(PeerstreamerSettings settings, InetAddress address, Path media) {
         Publishable.requireReadable(source.path());
         yield source;
       }
-      case RTSP, HTTP, HTTPS, RTMP, SRT, UDP, BROWSER -> source;
+      case SRT, UDP -> source.requireKnownSenders();
+      case RTSP, HTTP, HTTPS, RTMP, BROWSER -> source;
     };
   }
 

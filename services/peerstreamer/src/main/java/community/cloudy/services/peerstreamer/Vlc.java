@@ -15,7 +15,7 @@ final class Vlc {
   static List<String> feeder(Path program, Source source, Ports ports) {
     if (source.isSecret() || source.scheme() == Source.Scheme.DEVICE) {
       throw new ServiceException(Code.MISSING, Message.of("vlc-source-unsafe"));
-    } else if (source.takesConnection()) {
+    } else if (source.isSent()) {
       throw new ServiceException(Code.MISSING, Message.of("encoder-needs-ffmpeg"));
     }
     return List.of(

@@ -80,8 +80,9 @@ final class CommandsTest {
     assertThat(feeder("https://cam/live.m3u8"))
         .contains("-protocol_whitelist http,https,httpproxy,tls,tcp,crypto")
         .contains("-i https://cam/live.m3u8");
-    assertThat(feeder("udp://239.1.2.3:5000"))
-        .contains("-protocol_whitelist udp -f mpegts -i udp://239.1.2.3:5000?overrun_nonfatal=1");
+    assertThat(feeder("udp://239.1.2.3:5000?sources=10.1.2.3"))
+        .contains(
+            "-protocol_whitelist udp -f mpegts -i udp://239.1.2.3:5000?sources=10.1.2.3&overrun_nonfatal=1");
     assertThat(feeder("device:/dev/video0"))
         .contains("-f v4l2 -i /dev/video0", "-c:v libx264", "-b:v 800k");
   }

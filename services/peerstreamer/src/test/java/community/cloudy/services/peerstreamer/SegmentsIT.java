@@ -424,6 +424,28 @@ final class SegmentsIT {
     }
   }
 
+  @Test
+  void takesUdpOnlyFromTheNamedSender() throws Exception {
+    Path film = film();
+    String place = "udp://127.0.0.1:" + (PORTS + 97);
+    Process stranger = send(film, place + "?localaddr=127.0.0.3");
+    try {
+      attic.post(
+          "/publish", "{'channel': 'garden', 'source': '%s?sources=127.0.0.2'}".formatted(place));
+      // It says so only after a whole attempt to read the stream.
+      awaitEvidence(attic, "Listening at " + place);
+      assertThat(stranger.isAlive()).isTrue();
+    } finally {
+      stranger.destroyForcibly();
+    }
+    Process sender = send(film, place + "?localaddr=127.0.0.2");
+    try {
+      attic.awaitState("garden", "flowing");
+    } finally {
+      sender.destroyForcibly();
+    }
+  }
+
   static Process encode(Path film, String output) throws IOException {
     String command = FFMPEG + " -v quiet -re -stream_loop -1 -i %s -c copy %s";
     return new ProcessBuilder(command.formatted(film, output).split(" ", -1)).start();

@@ -25,6 +25,31 @@ final class SourceTest {
   }
 
   @Test
+  void anInputTakesVideoOnlyFromKnownSenders() {
+    for (String open :
+        List.of(
+            "udp://239.1.2.3:5000",
+            "udp://0.0.0.0:5000",
+            "srt://0.0.0.0:9000",
+            "srt://10.1.2.3:9000?mode=listener",
+            "srt://0.0.0.0:9000?passphrase=abc123",
+            "srt://10.1.2.3:9000?passphrase=" + "x".repeat(80))) {
+      assertThatThrownBy(new Source(open)::requireKnownSenders)
+          .as(open)
+          .hasMessageContaining("Publish it");
+    }
+    for (String closed :
+        List.of(
+            "srt://10.1.2.3:9000",
+            "srt://0.0.0.0:9000?latency=5&passphrase=0123456789",
+            "udp://0.0.0.0:5000?sources=10.1.2.3,fd00::3")) {
+      assertThat(new Source(closed).requireKnownSenders().url()).startsWith(closed);
+    }
+    assertThat(new Source("udp://127.0.0.1:5000").requireKnownSenders().url())
+        .contains("localaddr=127.0.0.1");
+  }
+
+  @Test
   void hidesAPasswordInThePath() {
     for (String path :
         List.of("user=admin&password=x&channel=1", "user=admin_pwd=x_stream=0.sdp")) {
@@ -57,7 +82,7 @@ final class SourceTest {
             "http://host/x#y",
             "rtsp://höst/x",
             "udp://239.1.2.3",
-            "udp://239.1.2.3:5000?sources=1.2.3.4",
+            "udp://239.1.2.3:5000?sources=1.2.3.4&reuse=1",
             "http://host/\nfile /etc/passwd",
             "browser:text/html",
             "browser:video/webm;codecs=h264 -i /etc/passwd",
