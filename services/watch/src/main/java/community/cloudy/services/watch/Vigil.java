@@ -10,6 +10,7 @@ import community.cloudy.services.spi.carry.Delegation;
 import community.cloudy.services.spi.settings.AlertAddress;
 import community.cloudy.services.watch.Routes.Cause;
 import community.cloudy.services.watch.Wards.Ward;
+import community.cloudy.settings.Network;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -270,19 +271,22 @@ final class Vigil {
     context.messenger().send(to, language, begun, over);
   }
 
-  /** A neighbour must not make this box call what listens for this box alone. */
+  /** A neighbour must not make this box call what listens for this box or its home alone. */
   private void refuseOwn(URI to) throws IOException {
     if (to.getHost() == null
         || context.messenger().owner().stream()
             .anyMatch(own -> to.getHost().equals(own.getHost()) && to.getPort() == own.getPort())) {
       return;
     }
+    HostNetwork host = HostNetwork.read();
     for (InetAddress address : InetAddress.getAllByName(to.getHost())) {
       if (address.isLoopbackAddress()
           || address.isAnyLocalAddress()
           || address.isLinkLocalAddress()
-          || HostNetwork.read().isOwn(address)) {
-        throw new IOException("the address is one of this box or of its link alone");
+          || host.isOwn(address)
+          || host.isContainer(address)
+          || Network.HOME_ROUTERS.holds(address)) {
+        throw new IOException("the address is one of this box, of its link or of a home network");
       }
     }
   }

@@ -145,6 +145,21 @@ final class WatchTest {
   }
 
   @Test
+  void aNeighboursAlertIsNotSentIntoTheWatchersHome() throws IOException {
+    watcher("cellar", true);
+    start("attic", asking("http://192.168.1.1/reboot", "cellar"));
+    look(3);
+    kill("attic");
+    look(10);
+
+    assertThat(sent).isEmpty();
+    assertThat(tests).isEmpty();
+    owner.add(URI.create("http://192.168.1.1/alerts"));
+    look(10);
+    assertThat(sent).as("the owner's own alerts use that server").isNotEmpty();
+  }
+
+  @Test
   void aDeadBoxIsToldOfOnceAndOnceWhenItIsBack() throws IOException {
     atticIsWatchedBy("cellar");
     watcher("mill", false);
