@@ -50,7 +50,7 @@ export const standin = texts(
       'If only the link is down, people may write on both boxes, and you must then choose one side.',
     needsWrites: 'This app does not work read-only',
     accounts:
-      'The accounts that sign in to it are copied too, so that box’s owner could guess weak passwords and generate one-time codes.',
+      'The accounts that sign in to it are copied too, so that box’s owner could guess weak passwords and generate one-time codes. Admins’ accounts are not copied.',
     rehearsed: 'Last successful failover test',
     untried:
       'It is not yet tested whether your router uses a second DNS server. Bookmark this link, unplug this box once, and open it on your phone.',
@@ -141,7 +141,7 @@ export const standin = texts(
       'Si només falla l’enllaç, la gent pot escriure als dos equips, i després n’haureu de triar un.',
     needsWrites: 'Aquesta aplicació no funciona només de lectura',
     accounts:
-      'Els comptes que hi inicien sessió l’acompanyen: aquell propietari podria endevinar contrasenyes febles i generar-ne els codis d’un sol ús.',
+      'Els comptes que hi inicien sessió l’acompanyen: aquell propietari podria endevinar contrasenyes febles i generar-ne els codis d’un sol ús. Els dels administradors no es copien.',
     rehearsed: 'Darrer assaig correcte',
     untried:
       'No s’ha provat si el vostre encaminador consulta un segon servidor DNS. Deseu aquest enllaç, desconnecteu aquest equip un moment i obriu-lo al mòbil.',
@@ -232,7 +232,7 @@ export const standin = texts(
       'Si solo falla el enlace, la gente puede escribir en los dos equipos, y después tendrá que elegir uno.',
     needsWrites: 'Esta aplicación no funciona en solo lectura',
     accounts:
-      'Las cuentas que inician sesión en ella la acompañan: ese propietario podría adivinar contraseñas débiles y generar sus códigos de un solo uso.',
+      'Las cuentas que inician sesión en ella la acompañan: ese propietario podría adivinar contraseñas débiles y generar sus códigos de un solo uso. Las de los administradores no se copian.',
     rehearsed: 'Último ensayo correcto',
     untried:
       'No se ha probado si su router consulta un segundo servidor DNS. Guarde este enlace, desconecte este equipo un momento y ábralo en el móvil.',

@@ -271,6 +271,14 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
   }
 
   @Override
+  public List<Visitor> lockedAccounts() {
+    return people.accounts().list().stream()
+        .filter(it -> it.origin() == Account.Origin.LDAP && it.state() == Account.State.LOCKED)
+        .map(it -> new Visitor(it.login(), "", it.directory().names(), Instant.EPOCH, id(it)))
+        .toList();
+  }
+
+  @Override
   public List<Visitor> localAccounts() {
     return active(Account.Origin.LOCAL);
   }
@@ -346,7 +354,7 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
   }
 
   @Override
-  public Optional<Visitor> account(String login) {
+  public Optional<Visitor> visitorOf(String login) {
     return names().owner(login).flatMap(this::asVisitor);
   }
 

@@ -200,6 +200,11 @@ public interface People {
     return List.of();
   }
 
+  /** Returns the LDAP accounts that this node has locked, with their LDAP groups. Never blocks. */
+  default List<Visitor> lockedAccounts() {
+    return List.of();
+  }
+
   /**
    * Returns an id that two nodes share if their {@code auth.ldap.base} is the same entry of the
    * same directory, so that a group's DN means the same at both. Empty without a directory, or if
@@ -287,7 +292,7 @@ public interface People {
   }
 
   /** Returns an account as rules see it now; empty unless it is active. Never blocks. */
-  default Optional<Visitor> account(String login) {
+  default Optional<Visitor> visitorOf(String login) {
     return Optional.empty();
   }
 

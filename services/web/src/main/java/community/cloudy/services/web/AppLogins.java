@@ -87,7 +87,8 @@ final class AppLogins {
             .host(stack)
             .map(host -> AppIssuers.url(host, web.made().door()))
             .orElseGet(() -> ClientResources.issuer(web));
-    return standby.export(sites, redirects.isEmpty() ? "" : issuer, redirects);
+    return standby.export(
+        sites, redirects.isEmpty() ? "" : issuer, redirects, web.settings().standbyAdmins());
   }
 
   private Optional<Login> loginAt(String host, String stack, Plan.Made now) {

@@ -188,7 +188,8 @@ final class Lodgers {
       List<ContainerService> services,
       Plan.Made made,
       RuleTranslator translator,
-      List<People.Visitor> local) {
+      List<People.Visitor> local,
+      List<PersonName> admins) {
     List<Doorway.Site> sites = new ArrayList<>();
     for (ContainerService service : services) {
       Site site = made.sites().byId().get(service.spec().id());
@@ -196,7 +197,7 @@ final class Lodgers {
       if (site != null && service.stack().equals(stack) && container.startsWith(stack + "-")) {
         Optional<Allowed> who =
             Optional.ofNullable(made.lodgers().allowed().get(service.spec().id()))
-                .map(rule -> translator.sent(rule, local));
+                .map(rule -> translator.sent(rule, local, admins));
         sites.add(
             new Doorway.Site(
                 container.substring(stack.length() + 1),

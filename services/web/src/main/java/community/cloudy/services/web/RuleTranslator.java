@@ -100,17 +100,40 @@ record RuleTranslator(People people, String node) {
     }
   }
 
-  /** Returns a rule for a standby node: the accounts that it admits now, and its LDAP groups. */
-  Allowed sent(Allowed rule, List<People.Visitor> local) {
-    List<String> groups = ldapGroups(rule.groups().stream().map(GroupName::text).toList());
+  /**
+   * Returns a rule for a standby node: its LDAP groups, and the accounts that it admits now. An
+   * admin whom it names stays in it without their account, so that the standby reports them.
+   *
+   * @param admins those whose accounts may be copied
+   */
+  Allowed sent(Allowed rule, List<People.Visitor> local, List<PersonName> admins) {
+    // The standby does not know of this node's locks. Known members are sent by name anyway.
+    List<String> groups =
+        ldapGroups(rule.groups().stream().map(GroupName::text).toList()).stream()
+            .filter(
+                group ->
+                    people.lockedAccounts().stream()
+                        .noneMatch(allowed(List.of(), List.of(group))::admits))
+            .toList();
     Stream<String> accounts =
         Stream.concat(local.stream(), people.directoryAccounts().stream())
-            .filter(rule::admits)
+            .filter(
+                who ->
+                    rule.admits(who) && (mayBeCopied(who, admins) || isNamed(who, rule.logins())))
             .limit(MAX_SENT)
             .map(it -> new AccountReference(it.login(), it.account().id()).text());
     return allowed(
         Stream.concat(Stream.of(DIRECTORY + people.directoryId().orElse("")), accounts).toList(),
         groups);
+  }
+
+  /** A standby could use an admin's password hash and one-time codes to take this node over. */
+  static boolean mayBeCopied(People.Visitor who, List<PersonName> admins) {
+    return !(who.account().local() && who.groups().contains("admin")) || isNamed(who, admins);
+  }
+
+  private static boolean isNamed(People.Visitor who, List<PersonName> logins) {
+    return logins.stream().anyMatch(it -> who.isNamedBy(it.text()));
   }
 
   /** Reads that. Bare logins, as older releases stored them, admit nobody here. */

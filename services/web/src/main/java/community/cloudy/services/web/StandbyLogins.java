@@ -10,6 +10,7 @@ import community.cloudy.services.spi.People;
 import community.cloudy.services.spi.carry.Doorway;
 import community.cloudy.services.spi.carry.Doorway.Lodger;
 import community.cloudy.services.spi.carry.PortableAccounts;
+import community.cloudy.services.spi.settings.PersonName;
 import community.cloudy.services.web.caddy.Door;
 import community.cloudy.services.web.caddy.Guard;
 import community.cloudy.services.web.caddy.Site;
@@ -273,7 +274,8 @@ final class StandbyLogins implements AutoCloseable {
    * Returns the accounts that the sites admit: the household's, if anybody may open an app with
    * single sign-on.
    */
-  Doorway.Logins export(List<Doorway.Site> sites, String issuer, List<String> redirects) {
+  Doorway.Logins export(
+      List<Doorway.Site> sites, String issuer, List<String> redirects, List<PersonName> admins) {
     if (issuer.isEmpty() && sites.stream().noneMatch(Doorway.Site::guarded)) {
       return Doorway.Logins.NONE;
     }
@@ -288,6 +290,7 @@ final class StandbyLogins implements AutoCloseable {
     Set<String> ids =
         localAccounts().stream()
             .filter(admitted)
+            .filter(who -> RuleTranslator.mayBeCopied(who, admins))
             .map(it -> it.account().id())
             .collect(Collectors.toSet());
     Map<String, String> directory = new TreeMap<>();

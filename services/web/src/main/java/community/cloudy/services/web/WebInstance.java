@@ -323,7 +323,8 @@ public final class WebInstance
         context.containerServices(),
         applied.made(),
         access().translator(),
-        standby.localAccounts());
+        standby.localAccounts(),
+        settings().standbyAdmins());
   }
 
   @Override

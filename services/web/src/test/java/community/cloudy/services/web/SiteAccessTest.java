@@ -236,8 +236,48 @@ final class SiteAccessTest {
   private void lodge(String directory) {
     var home = new RuleTranslator(new Neighbours(Optional.of(directory)), "cellar");
     var id = new People.AccountId(account("maria").id(), true, Set.of(), Set.of());
-    var maria = new People.Visitor("maria", "", Set.of("admin"), Instant.EPOCH, id);
-    lodge(home.sent(RuleTranslator.allowed(List.of(), List.of("admin", CHOIR)), List.of(maria)));
+    var maria = new People.Visitor("maria", "", Set.of("operator"), Instant.EPOCH, id);
+    lodge(
+        home.sent(
+            RuleTranslator.allowed(List.of(), List.of("operator", CHOIR)),
+            List.of(maria),
+            List.of()));
+  }
+
+  @Test
+  void aStandbyGetsAnAdminOnlyIfTheOwnerNamesThem() {
+    var home = new RuleTranslator(new Neighbours(Optional.empty()), "cellar");
+    var id = new People.AccountId(account("maria").id(), true, Set.of(), Set.of());
+    var admin = new People.Visitor("maria", "", Set.of("admin"), Instant.EPOCH, id);
+    List<PersonName> named = List.of(new PersonName("maria"));
+
+    assertThat(RuleTranslator.mayBeCopied(admin, List.of())).isFalse();
+    assertThat(home.sent(Allowed.HOUSEHOLD, List.of(admin), List.of()).logins().toString())
+        .doesNotContain(id.id());
+    assertThat(home.sent(Allowed.HOUSEHOLD, List.of(admin), named).logins().toString())
+        .contains(id.id());
+  }
+
+  @Test
+  void aStandbyGetsNoGroupThatHasALockedMember() {
+    var id = new People.AccountId("", false, Set.of(), Set.of());
+    People people =
+        new People() {
+          @Override
+          public Login login(String name, String password, String from) {
+            return new Refused();
+          }
+
+          @Override
+          public List<Visitor> lockedAccounts() {
+            return List.of(new Visitor("pere", "", Set.of(CHOIR), Instant.EPOCH, id));
+          }
+        };
+    Allowed rule = RuleTranslator.allowed(List.of(), List.of(CHOIR, "cn=band"));
+
+    assertThat(new RuleTranslator(people, "cellar").sent(rule, List.of(), List.of()).groups())
+        .extracting(GroupName::text)
+        .containsExactly("cn=band");
   }
 
   private void lodge(Allowed sent) {

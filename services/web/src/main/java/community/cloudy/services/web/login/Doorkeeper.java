@@ -229,7 +229,7 @@ public final class Doorkeeper implements AutoCloseable {
           String[] parts = site.split(" ", 2);
           return new Origin(places, parts[0], parts[1])
               .site().filter(it -> it.allowed().isPresent()).stream()
-                  .allMatch(it -> people.account(login).filter(it::admits).isPresent());
+                  .allMatch(it -> people.visitorOf(login).filter(it::admits).isPresent());
         });
   }
 

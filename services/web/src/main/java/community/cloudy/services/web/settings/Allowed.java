@@ -17,8 +17,7 @@ import java.util.Optional;
  */
 public record Allowed(
     @Setting(
-            value =
-                "Allowed users; every account except tenants and friends if logins and groups are empty",
+            value = "Allowed users; the household if logins and groups are empty",
             ca =
                 "Usuaris que el poden obrir; si no hi ha ni usuaris ni grups, tots els comptes"
                     + " excepte els hostes i els amics",

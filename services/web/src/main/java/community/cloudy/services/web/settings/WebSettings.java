@@ -3,6 +3,7 @@ package community.cloudy.services.web.settings;
 import community.cloudy.base.InvalidValueException;
 import community.cloudy.base.Message;
 import community.cloudy.services.spi.Entrance;
+import community.cloudy.services.spi.settings.PersonName;
 import community.cloudy.services.spi.settings.Setting;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -116,13 +117,23 @@ public record WebSettings(
             value = "Apps at this node's address, without DNS and HTTPS",
             ca = "Aplicacions a l’adreça d’aquest node, sense DNS ni HTTPS",
             es = "Aplicaciones en la dirección de este nodo, sin DNS ni HTTPS")
-        HomeSettings home) {
+        HomeSettings home,
+    @Setting(
+            value =
+                "Local admins whose password hashes and one-time codes may be copied to a standby",
+            ca =
+                "Administradors locals de qui es poden copiar a un node de reserva els hash de contrasenya i els codis d'un sol ús",
+            es =
+                "Administradores locales cuyos hash de contraseña y códigos de un solo uso pueden copiarse a un nodo de reserva",
+            max = 100)
+        List<PersonName> standbyAdmins) {
 
   /** Checks how things go together. */
   public WebSettings {
     certificates = List.copyOf(certificates);
     listen = List.copyOf(listen);
     allow = Map.copyOf(allow);
+    standbyAdmins = List.copyOf(standbyAdmins);
     if (publicCertificate.zone().equals(Optional.of(zone))) {
       throw new InvalidValueException(Message.of("public-zone-differs"));
     } else if (httpPort == httpsPort) {
