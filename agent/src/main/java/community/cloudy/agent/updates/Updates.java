@@ -144,10 +144,29 @@ public final class Updates implements AutoCloseable {
   private void note(UnaryOperator<Runs> change) {
     try {
       Kept now = kept().change(it -> new Kept(change.apply(new Runs(it.runs())).runs(), it.when()));
-      services.tellRuns(tells ? new Runs(now.runs()).lines() : Map.of());
+      services.tellRuns(tells ? told(now).lines() : Map.of());
     } catch (RuntimeException e) {
       log.warn("Could not report the health of installed versions reason={}", e.getMessage());
     }
+  }
+
+  /**
+   * Members could match the reports against known apps, so a private app is in them only by choice.
+   */
+  private Runs told(Kept now) {
+    return new Runs(
+        now.runs().stream()
+            .filter(
+                run ->
+                    now.when().getOrDefault(run.program().owner(), When.ASK) != When.ASK
+                        || !isPrivate(run.program().owner()))
+            .toList());
+  }
+
+  private boolean isPrivate(String stack) {
+    return host.flatMap(it -> it.stacks().access().get(stack))
+        .filter(it -> it.isPrivate() || it.removed())
+        .isPresent();
   }
 
   private List<Installed> apps() {

@@ -10,6 +10,9 @@ import community.cloudy.agent.api.ApiRig;
 import community.cloudy.agent.api.RawHttp;
 import community.cloudy.auth.Role;
 import community.cloudy.containers.Dockerd;
+import community.cloudy.containers.access.AccessRule;
+import community.cloudy.containers.access.AccessStore;
+import community.cloudy.containers.access.StackAccess;
 import community.cloudy.gossip.discovery.store.Sha256;
 import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
@@ -285,6 +288,13 @@ final class AppUpdateIT {
     done("app", "install", "lists", "--catalogue", "own", "--set", "OWNER=Anna");
     publish("own", "lists", "1.1", "", WELL);
     rig.updates().look();
+    String running = Sha256.of("own/lists 1.0".getBytes(StandardCharsets.UTF_8)).substring(0, 8);
+    assertThat(neighbours.told.toString()).contains(running);
+    AccessStore rules = rig.containers().orElseThrow().stacks().access();
+    rules.change(all -> all.put("lists", StackAccess.of(AccessRule.CLOSED)));
+    rig.updates().look();
+    assertThat(neighbours.told.toString()).as("while it is private").doesNotContain(running);
+    rules.change(all -> all.remove("lists"));
     done("updates", "set", "lists", "tried");
     String mark = Sha256.of("own/lists 1.1".getBytes(StandardCharsets.UTF_8)).substring(0, 8);
     neighbours.runs.addAll(
