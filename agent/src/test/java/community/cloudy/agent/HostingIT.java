@@ -527,6 +527,14 @@ final class HostingIT {
     node.cloudy("user add neus --role tenant --password-file " + joan.password());
     node.cloudy("hosting hand-over joan neus");
     HostingNode.Member neus = host.logIn("neus");
+    neus.cloudy("stack create joan-diary --for me -f " + file(SITE));
+    node.cloudy("user add pau --role tenant --password-file " + joan.password());
+    node.cloudy("hosting hand-over neus pau");
+    eventually(
+        () ->
+            assertThat(node.cloudy("web allow joan-diary")).contains("pau").doesNotContain("neus"));
+    node.cloudy("stack rm joan-diary --data --no-backup");
+    neus = host.logIn("pau");
     neus.cloudy("backup restore " + backup + " --replace");
     assertThat(neus.refused("hosting leave")).contains("still have apps");
     neus.cloudy("stack rm joan-site --data --no-backup");

@@ -5,11 +5,13 @@ import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.jobs.Jobs;
 import community.cloudy.agent.api.tenants.TenantView;
 import community.cloudy.agent.containers.AppsHost;
+import community.cloudy.agent.modules.HostPeople;
 import community.cloudy.auth.Account;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.access.AccessRule;
 import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.containers.tenants.Quota;
 import community.cloudy.containers.tenants.Tenancy;
@@ -131,7 +133,39 @@ record TenantTerms(Hosting hosting, Jobs jobs, String login) {
     hosting.tenancy().handOver(login, to);
     TenantView view = new TenantView(hosting.node(), to);
     jobs.cancelAll(job -> job.by().equals(login) && view.ownsJob(job.action(), job.object()));
+    handOverAccess(view, to);
     hosting.host().stacks().access().enforce();
+  }
+
+  /** An app that was installed for its tenant alone follows; a list that somebody wrote stays. */
+  private void handOverAccess(TenantView view, String to) {
+    HostPeople people =
+        new HostPeople(hosting.node().people(), hosting.node().config().auth().ldap());
+    List<String> former = List.of(people.portable(login));
+    List<String> next = List.of(people.portable(to));
+    hosting
+        .host()
+        .stacks()
+        .access()
+        .change(
+            all ->
+                all.replaceAll(
+                    (stack, access) ->
+                        access.map(
+                            (service, site) -> {
+                              AccessRule rule = site.rule();
+                              return view.ownsStack(stack)
+                                      && site.setting().isEmpty()
+                                      && rule.accounts().equals(former)
+                                  ? site.with(
+                                      new AccessRule(
+                                          rule.kind(),
+                                          next,
+                                          rule.groups(),
+                                          rule.node(),
+                                          rule.directory()))
+                                  : site;
+                            })));
   }
 
   /**

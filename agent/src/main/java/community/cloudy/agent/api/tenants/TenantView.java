@@ -45,7 +45,8 @@ public record TenantView(Node node, String login) {
         .anyMatch(it -> it.login().equals(login));
   }
 
-  boolean ownsStack(String stack) {
+  /** Tells whether a stack is theirs. */
+  public boolean ownsStack(String stack) {
     return node.containers()
         .flatMap(it -> it.stacks().tenancy().owner(stack))
         .filter(it -> it.login().equals(login))
