@@ -86,7 +86,7 @@ export function Install({ app, catalogue }: { app: App; catalogue: string }) {
             <p class="dim">{t.everybodyHow}</p>
           </fieldset>
         ) : (
-          choice('everybody', hasSite ? t.forEverybody : t.install, true)
+          choice('everybody', app.announces.length ? t.forEverybody : t.install, true)
         )}
         {app.node_login !== undefined && <p>{app.node_login ? t.nodeLogin : t.ownLogin}</p>}
         {app.notes.map((note) => (

@@ -135,6 +135,7 @@ final class PrivateStackIT {
   void aPastedFileIsPrivateWithoutLabelsAndItsSuccessorInheritsNothingUnasked() throws Exception {
     startWithDoor();
     addPeople();
+    await().atMost(SOON).until(() -> api("/modules/web/certificate").contains("https://"));
     Path pasted = file("web", "18080:80", "");
     run("stack create photos --for household -f " + pasted);
     assertThat(openPorts()).isEmpty();

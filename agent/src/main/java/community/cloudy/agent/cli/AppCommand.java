@@ -180,8 +180,7 @@ final class AppCommand extends StackActions implements Runnable {
       @Option(
               names = "--for",
               paramLabel = "WHO",
-              description =
-                  "Who may open it: me, household or everybody (default: household, if it has a web site).")
+              description = "Who may open it: me, household or everybody (default: household).")
           Optional<String> audience,
       @Option(names = "--allow", paramLabel = "EXCEPTION", description = ALLOW)
           @Nullable List<String> exceptions,

@@ -159,7 +159,7 @@ final class AppsApiTest {
     JsonNode job =
         job(
             "/v1/apps/nextcloud/install",
-            "{\"values\": {\"ADMIN_PASSWORD\": \"short\", \"HTTP_PORT\": \"80\"}}");
+            "{\"audience\": \"everybody\", \"values\": {\"ADMIN_PASSWORD\": \"short\", \"HTTP_PORT\": \"80\"}}");
 
     assertThat(job.path("state").asText()).isEqualTo("failed");
     assertThat(job.path("problem").path("errors").findValuesAsText("field"))
@@ -168,8 +168,15 @@ final class AppsApiTest {
   }
 
   @Test
+  void anAppThatCannotBePrivateIsNotOpenedUnasked() throws IOException {
+    assertThat(job("/v1/apps/minecraft/install", "{}").toString()).contains("has no web site");
+    assertThat(job("/v1/apps/dokuwiki/install", "{}").toString())
+        .contains("only behind the reverse proxy");
+  }
+
+  @Test
   void saysThatTheEngineIsAway() throws IOException {
-    JsonNode job = job("/v1/apps/mosquitto/install", "{}");
+    JsonNode job = job("/v1/apps/mosquitto/install", "{\"audience\": \"everybody\"}");
 
     assertThat(job.path("problem").path("type").asText()).endsWith("unavailable");
   }

@@ -68,7 +68,7 @@ final class CatalogueCommandsTest {
       assertThat(shell.out()).contains("etherpad");
       assertThat(shell.run("app", "show", "etherpad", "--catalogue", "near")).isZero();
       assertThat(shell.out()).contains("ADMIN_PASSWORD  secret");
-      assertThat(shell.run("app", "install", "matrix")).isNotZero();
+      assertThat(shell.run("app", "install", "matrix", "--for", "everybody")).isNotZero();
       assertThat(shell.err()).contains("must be filled in");
       assertThat(shell.run("backup", "ls")).isZero();
       assertThat(shell.run("backup", "schedules")).isZero();

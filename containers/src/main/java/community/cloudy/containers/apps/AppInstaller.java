@@ -130,7 +130,9 @@ public final class AppInstaller {
   public String install(Order order, String by, List<String> accounts, Progress progress) {
     AppShelf.Offer offer = shelf.get(order.catalogue(), order.id());
     String stack = name(offer.app(), order.name());
-    if (order.byDoor() && !opensByDoor(offer.app())) {
+    if (order.audience() != Audience.EVERYBODY && !hasSite(offer.app())) {
+      throw new StackException(Code.CONFLICT, Message.of("app-has-no-site", order.id()));
+    } else if (order.byDoor() && !opensByDoor(offer.app())) {
       throw new StackException(
           Code.CONFLICT,
           order.audience() == Audience.EVERYBODY || needsHttps(offer.app())
@@ -152,12 +154,15 @@ public final class AppInstaller {
     return stack;
   }
 
-  /** Returns whom an app is for unless its owner says so. Only a web site can ask for a login. */
+  /** Returns whom an app is for unless its owner says so. One without ports needs no login. */
   public Audience usualAudience(String catalogue, AppId id) {
-    boolean hasSite =
-        shelf.get(catalogue, id).app().announces().stream()
-            .anyMatch(it -> it.isField() && it.path().isPresent());
-    return hasSite ? Audience.HOUSEHOLD : Audience.EVERYBODY;
+    App app = shelf.get(catalogue, id).app();
+    boolean hasPorts = app.fields().stream().anyMatch(it -> it.kind() instanceof FieldKind.Port);
+    return hasPorts || !app.announces().isEmpty() ? Audience.HOUSEHOLD : Audience.EVERYBODY;
+  }
+
+  private static boolean hasSite(App app) {
+    return app.announces().stream().anyMatch(it -> it.isField() && it.path().isPresent());
   }
 
   private boolean opensByDoor(App app) {

@@ -134,8 +134,7 @@ final class UmbrelApp {
     String variable = "APP_" + draft.id().toUpperCase(Locale.ROOT).replace('-', '_') + "_PORT";
     if (said.getOrDefault("PROXY_AUTH_ADD", "true").equals("true") && !said.isEmpty()) {
       draft.note(
-          "on Umbrel, this app was behind Umbrel's login: here anyone who can reach"
-              + " its port can use it");
+          "on Umbrel, this app was behind Umbrel's login: if you install it for everybody, anyone can use it");
     }
     // Some listen inside on the port that Umbrel publishes: that one stays what it is.
     boolean isInner = said.getOrDefault("APP_PORT", "").contains(variable);

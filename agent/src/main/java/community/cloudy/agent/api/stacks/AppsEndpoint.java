@@ -102,7 +102,7 @@ final class AppsEndpoint {
       @Doc("Whether people reach it through the node's reverse proxy alone, not by its port.")
           boolean byDoor,
       @Doc(
-              "Who may open it; anything but everybody implies by_door. By default an app with a web site is for the household, and a tenant's for them alone.")
+              "Who may open it; anything but everybody implies by_door. By default an app is for the household, and a tenant's for them alone.")
           Optional<Audience> audience,
       @Doc(StackBody.REUSE) boolean reuse,
       @Doc(value = StackBody.ALLOW, max = 64) List<Grant> allow) {}
