@@ -879,6 +879,17 @@ export interface InstalledStack {
   backup_problem_said?: Said;
 }
 
+export interface Invitation {
+  id: string;
+  expires: string;
+  /** The address that first used the invitation; no other address can use it after that. */
+  guest?: string;
+}
+
+export interface Invitations {
+  invitations: Invitation[];
+}
+
 export interface Invited {
   id: string;
   expires: string;

@@ -51,6 +51,7 @@ export type {
   FactorOffer,
   Image,
   InstalledStack as Installed,
+  Invitations,
   Invited,
   Job,
   ListedSite,

@@ -4,7 +4,7 @@ import { call, get, path } from '../api';
 import { moment } from '../i18n';
 import { useLive } from '../live';
 import { usePoll } from '../probe';
-import type { Agent, Invited, NetworkStatus } from '../types';
+import type { Agent, Invitations, Invited, NetworkStatus } from '../types';
 import { Button, Card, Copy } from '../ui';
 import { network } from './network.lang';
 import { Ask } from './remedies';
@@ -16,11 +16,21 @@ export function Invite() {
   const t = network();
   const [invited, setInvited] = useState<Invited>();
 
-  const create = async () => setInvited(await call<Invited>('POST', '/v1/invitations', {}));
-  const withdraw = async () => {
-    await call('DELETE', path`/v1/invitations/${invited!.id}`);
-    setInvited(undefined);
+  const open = useLive<Invitations>('/v1/invitations', ['member']);
+  const create = async () => {
+    setInvited(await call<Invited>('POST', '/v1/invitations', {}));
+    await open.reload();
   };
+  const withdraw = async (id: string) => {
+    await call('DELETE', path`/v1/invitations/${id}`);
+    if (id === invited?.id) setInvited(undefined);
+    await open.reload();
+  };
+  const renew = async () => {
+    await call('DELETE', path`/v1/invitations/${invited!.id}`).catch(() => undefined);
+    await create();
+  };
+  const others = open.value?.invitations.filter(({ id }) => id !== invited?.id) ?? [];
   return (
     <Card title={t.invite}>
       <p class="dim">{t.inviteHow}</p>
@@ -32,9 +42,17 @@ export function Invite() {
           </p>
         </div>
       )}
-      {invited && <BehindRouter key={invited.code} code={invited.code} renew={create} />}
+      {invited && <BehindRouter key={invited.code} code={invited.code} renew={renew} />}
+      {others.map(({ id, expires, guest }) => (
+        <p class="row" key={id}>
+          <span class="grow">
+            {t.inviteOpen(id, moment(expires))} {guest}
+          </span>
+          <Button onClick={() => withdraw(id)}>{t.withdraw}</Button>
+        </p>
+      ))}
       <div class="row end">
-        {invited && <Button onClick={withdraw}>{t.withdraw}</Button>}
+        {invited && <Button onClick={() => withdraw(invited.id)}>{t.withdraw}</Button>}
         <Button kind="primary" onClick={create}>
           {t.inviteOne}
         </Button>

@@ -53,6 +53,7 @@ export const network = texts(
     inviteUse: 'Use this address',
     inviteNotOuter: 'That address is inside your home. Enter the router’s WAN address.',
     inviteRestarts: 'Cloudy is restarting. A new code will appear here in a moment.',
+    inviteOpen: (id: string, time: string) => `Invitation ${id} is open until ${time}.`,
     withdraw: 'Withdraw',
   },
   {
@@ -109,6 +110,7 @@ export const network = texts(
     inviteUse: 'Fes servir aquesta adreça',
     inviteNotOuter: 'Aquesta adreça és de dins de casa. Escriviu l’adreça WAN del router.',
     inviteRestarts: 'Cloudy s’està reiniciant. De seguida apareixerà aquí un codi nou.',
+    inviteOpen: (id, time) => `La invitació ${id} és oberta fins a: ${time}.`,
     withdraw: 'Retira',
   },
   {
@@ -165,6 +167,7 @@ export const network = texts(
     inviteUse: 'Usar esta dirección',
     inviteNotOuter: 'Esa dirección es de dentro de casa. Escriba la dirección WAN del router.',
     inviteRestarts: 'Cloudy se está reiniciando. Enseguida aparecerá aquí un código nuevo.',
+    inviteOpen: (id, time) => `La invitación ${id} está abierta hasta: ${time}.`,
     withdraw: 'Retirar',
   },
 );

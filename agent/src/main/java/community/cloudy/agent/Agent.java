@@ -6,6 +6,7 @@ import community.cloudy.agent.alerts.Courier;
 import community.cloudy.agent.api.ApiServer;
 import community.cloudy.agent.api.call.DashboardUrl;
 import community.cloudy.agent.api.call.Node;
+import community.cloudy.agent.api.community.Welcomes;
 import community.cloudy.agent.api.hosting.Hosting;
 import community.cloudy.agent.backup.HostArchives;
 import community.cloudy.agent.backup.RecoverySheet;
@@ -233,7 +234,9 @@ final class Agent implements AutoCloseable {
             changes,
             events,
             people,
-            parts.add(new Invitations(clock.running(), new SecureRandom())),
+            parts.add(
+                new Invitations(
+                    clock.running(), new SecureRandom(), state.file("invitations.json"))),
             containers,
             modules,
             updates,
@@ -249,6 +252,7 @@ final class Agent implements AutoCloseable {
     node.running().onReload(next -> node.running().noteAdminFailure(setAdmin(people, next)));
     Issues issues = new Issues(node, monitor::issues);
     parts.add(issues.probes().start());
+    new Welcomes(node).start();
     ApiServer api = parts.add(ApiServer.start(node, issues));
     parts.add(node.peers().start());
     containers.ifPresent(host -> parts.add(new Hosting(node, host).start()));

@@ -99,7 +99,7 @@ final class SetupCommand implements Callable<Integer> {
       paramLabel = "new|none|FILE",
       description =
           "The gossip key (default: gossip.key beside the configuration if it is there; else a new"
-              + " one, or none with --join).")
+              + " one). With --join and without that file, it must be given.")
   private Optional<String> key = Optional.empty();
 
   @Option(
@@ -400,13 +400,19 @@ final class SetupCommand implements Callable<Integer> {
     if (Files.exists(own)) {
       return own.toString();
     }
-    return others.isEmpty() ? "new" : "none";
+    return others.isEmpty() ? "new" : "";
   }
 
   /** Reads where the key is. A new one is made when all is answered. */
   private Optional<Path> keyFile(String answer) {
     Path own = FirstConfig.inUse(file).keyFile();
-    if (answer.equalsIgnoreCase("none")) {
+    if (answer.isEmpty()) {
+      throw new CliException(
+          Cloudy.WRONG_USE,
+          "Name the file with the community's gossip key, or copy it to "
+              + own
+              + ". If the community has no key, so that anybody can join, say none.");
+    } else if (answer.equalsIgnoreCase("none")) {
       return Optional.empty();
     } else if (!answer.equalsIgnoreCase("new")) {
       Path written = Path.of(answer).toAbsolutePath();

@@ -70,14 +70,22 @@ final class Binding {
   }
 
   private static GossipConfig gossip(Section gossip) {
+    HostPort bind =
+        gossip.value("bind", new HostPort("0.0.0.0", GOSSIP), text -> HostPort.parse(text, GOSSIP));
+    Optional<HostPort> advertise =
+        gossip.optional("advertise", text -> HostPort.parse(text, GOSSIP));
+    List<String> join = gossip.list("join", Binding::joinAddress);
+    Profile profile =
+        gossip.value("profile", Profile.LAN, text -> Values.choice(Profile.class, text));
+    List<Secret> keys = keys(gossip);
+    boolean isClosed = keys.isEmpty() && join.isEmpty() && !gossip.has("bind");
     GossipConfig config =
         new GossipConfig(
-            gossip.value(
-                "bind", new HostPort("0.0.0.0", GOSSIP), text -> HostPort.parse(text, GOSSIP)),
-            gossip.optional("advertise", text -> HostPort.parse(text, GOSSIP)),
-            gossip.list("join", Binding::joinAddress),
-            gossip.value("profile", Profile.LAN, text -> Values.choice(Profile.class, text)),
-            keys(gossip),
+            bind,
+            advertise,
+            join,
+            profile,
+            keys,
             gossip.optional("keyring_file", Binding::path),
             Stream.of("encrypt_key_file", "keyring_file", "rpc_auth_file")
                 .flatMap(key -> gossip.optional(key, Binding::path).stream())
@@ -90,7 +98,9 @@ final class Binding {
             gossip.flag("leave_on_stop", true),
             gossip.flag("verify_incoming", true),
             gossip.flag("verify_outgoing", true),
-            gossip.list("cidrs", Binding::network),
+            Optional.of(gossip.list("cidrs", Binding::network))
+                .filter(it -> !it.isEmpty() || !isClosed)
+                .orElse(GossipConfig.LOOPBACK),
             gossip.valueOr("reconnect_timeout", "24h", Binding::memory));
     gossip.end();
     return config;

@@ -51,6 +51,11 @@ public record GossipConfig(
     boolean verifyOutgoing,
     List<String> cidrs,
     Duration reconnectTimeout) {
+  /**
+   * Whom a node without a key hears, unless its owner has said where it listens or whom it joins.
+   */
+  public static final List<String> LOOPBACK = List.of("127.0.0.0/8", "::1/128");
+
   /** Copies the collections. */
   public GossipConfig {
     join = List.copyOf(join);
@@ -58,6 +63,11 @@ public record GossipConfig(
     secretFiles = Set.copyOf(secretFiles);
     tags = Map.copyOf(tags);
     cidrs = List.copyOf(cidrs);
+  }
+
+  /** Tells whether it hears no other machine. */
+  public boolean isClosed() {
+    return cidrs.equals(LOOPBACK);
   }
 
   /**

@@ -355,7 +355,9 @@ public final class Doctor {
     all.put(
         Diagnosis.CONFIG_PLAIN_LDAP,
         config.auth().ldap().map(LdapConfig::security).filter(Doctor::isPlain).isPresent());
-    all.put(Diagnosis.CONFIG_OPEN_GOSSIP, config.gossip().keys().isEmpty());
+    all.put(
+        Diagnosis.CONFIG_OPEN_GOSSIP,
+        config.gossip().keys().isEmpty() && !config.gossip().isClosed());
     all.put(
         Diagnosis.CONFIG_FIRST_PASSWORD,
         Files.exists(node.people().folder().resolve(FirstAdmin.FILE)));

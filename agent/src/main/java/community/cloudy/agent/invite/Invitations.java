@@ -1,5 +1,7 @@
 package community.cloudy.agent.invite;
 
+import community.cloudy.auth.Secret;
+import community.cloudy.base.state.StateFile;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.settings.HostPort;
 import java.io.DataOutputStream;
@@ -9,25 +11,25 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The invitations that are open. As long as there is one, a door of its own is, too: the API is for
- * those who have an account, and gossip for those who have the key. Thread-safe; a restart of the
- * agent withdraws all.
+ * those who have an account, and gossip for those who have the key. Thread-safe; they outlast a
+ * restart of the agent.
  */
 public final class Invitations implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Invitations.class);
@@ -39,18 +41,48 @@ public final class Invitations implements AutoCloseable {
 
   private final InstantSource clock;
   private final SecureRandom random;
+  private final StateFile<Stored> file;
   private final List<Open> open = new ArrayList<>();
   private Optional<ServerSocket> door = Optional.empty();
+  private Function<Secret, Welcome> welcomes =
+      key -> {
+        throw new IllegalStateException("not started");
+      };
   private int made;
 
+  /** Its codes name {@code port}, so the next agent listens there. */
+  record Stored(int made, int port, List<Open> open) {}
+
   /**
-   * Makes none yet.
+   * One that is open.
+   *
+   * @param key the gossip key of its day: a code from before a revocation must not get the new one
+   * @param guest the address that has used it; empty if none has
+   */
+  record Open(String id, String code, String key, String issuer, String until, String guest) {
+    InviteCode parsed() {
+      return InviteCode.parse(code);
+    }
+
+    boolean isProvedBy(byte[] proof, String purpose) {
+      return MessageDigest.isEqual(proof, parsed().proof(purpose));
+    }
+
+    @Override
+    public String toString() {
+      return "Open[id=" + id + "]";
+    }
+  }
+
+  /**
+   * Has none open until {@link #start}.
    *
    * @param clock that nobody sets
    */
-  public Invitations(InstantSource clock, SecureRandom random) {
+  public Invitations(InstantSource clock, SecureRandom random, Path file) {
     this.clock = clock;
     this.random = random;
+    this.file = StateFile.of(file, Stored.class, new Stored(0, 0, List.of()));
   }
 
   /**
@@ -59,63 +91,91 @@ public final class Invitations implements AutoCloseable {
    * @param id by which it is withdrawn
    * @param left how long it is good
    * @param guest who has asked what it brings, since when it is good for nobody else
+   * @param issuer the login that made it
    */
-  public record Invitation(String id, Duration left, Optional<InetAddress> guest) {}
+  public record Invitation(String id, Duration left, Optional<String> guest, String issuer) {}
 
   /** An invitation, and the code that is shown once. */
   public record Made(Invitation invitation, InviteCode code) {}
 
-  private static final class Open {
-    private final String id;
-    private final InviteCode code;
-    private final Supplier<byte[]> sealed;
-    private final Instant until;
-    private Optional<InetAddress> guest = Optional.empty();
-
-    Open(String id, InviteCode code, Supplier<byte[]> sealed, Instant until) {
-      this.id = id;
-      this.code = code;
-      this.sealed = sealed;
-      this.until = until;
-    }
-
-    boolean isProvedBy(byte[] proof, String purpose) {
-      return MessageDigest.isEqual(proof, code.proof(purpose));
+  /**
+   * Opens those of the agent before again.
+   *
+   * @param welcomes tells a guest, with a gossip key, what holds when it asks: that may be days
+   *     later
+   */
+  public synchronized void start(InetAddress listen, Function<Secret, Welcome> welcomes) {
+    this.welcomes = welcomes;
+    Stored stored = file.get();
+    made = stored.made();
+    open.addAll(stored.open());
+    forgetOld();
+    try {
+      if (!open.isEmpty()) {
+        open(new ServerSocket(stored.port(), MOST, listen));
+      }
+    } catch (IOException e) {
+      log.warn("The open invitations are withdrawn, because port {} is taken", stored.port());
+      open.clear();
+      file.tryWrite(stored());
     }
   }
 
   /**
-   * Lets one node in, and tells it what holds when it asks, which may be days later.
+   * Lets one node in.
    *
    * @param listen the address at which the door opens
-   * @throws IOException if no door can be opened
+   * @throws IOException if no door can be opened, or it cannot be stored
    */
   public synchronized Made make(
       InetAddress listen,
       IntFunction<List<HostPort>> places,
       Duration valid,
-      Supplier<Welcome> welcome)
+      Secret key,
+      String issuer)
       throws IOException {
     forgetOld();
     if (open.size() == MOST) {
       throw new IOException("there are " + MOST + " invitations already; withdraw some");
     }
     if (door.isEmpty()) {
-      open(listen);
+      open(socket(listen));
     }
     InviteCode code = InviteCode.at(places.apply(door.orElseThrow().getLocalPort()), random);
     Open one =
         new Open(
             String.valueOf(++made),
-            code,
-            () -> code.seal(welcome.get().json(), random),
-            clock.instant().plus(valid));
+            code.text(),
+            key.revealText(),
+            issuer,
+            clock.instant().plus(valid).toString(),
+            "");
     open.add(one);
+    try {
+      file.write(stored());
+    } catch (IOException e) {
+      open.remove(one);
+      throw e;
+    }
     return new Made(told(one), code);
   }
 
-  private void open(InetAddress listen) throws IOException {
-    ServerSocket opened = socket(listen);
+  private Stored stored() {
+    return new Stored(made, door.map(ServerSocket::getLocalPort).orElse(0), List.copyOf(open));
+  }
+
+  /** On a full disk all end at the next start, rather than that a used one returns. */
+  private void save() {
+    try {
+      if (!file.tryWrite(stored())) {
+        file.delete();
+      }
+    } catch (IOException e) {
+      log.error("Closed invitations may be open again after a restart reason={}", e.toString());
+    }
+  }
+
+  private void open(ServerSocket opened) throws IOException {
     opened.setSoTimeout(LOOK_MS);
     door = Optional.of(opened);
     DaemonThreads.start("invitations", () -> attend(opened));
@@ -157,27 +217,37 @@ public final class Invitations implements AutoCloseable {
 
   private synchronized byte[] answer(byte[] proof, InetAddress from) {
     forgetOld();
-    for (Iterator<Open> each = open.iterator(); each.hasNext(); ) {
-      Open one = each.next();
-      if (one.isProvedBy(proof, Guest.KNOCK) && one.guest.map(from::equals).orElse(true)) {
-        one.guest = Optional.of(from);
-        return one.sealed.get();
+    String address = from.getHostAddress();
+    for (Open one : open) {
+      if (one.isProvedBy(proof, Guest.KNOCK) && List.of("", address).contains(one.guest())) {
+        open.set(
+            open.indexOf(one),
+            new Open(one.id(), one.code(), one.key(), one.issuer(), one.until(), address));
       } else if (one.isProvedBy(proof, Guest.DONE)) {
-        each.remove();
-        log.info("A node joined by invitation id={} from={}", one.id, from.getHostAddress());
-        return one.sealed.get();
+        open.remove(one);
+        log.info("A node joined by invitation id={} from={}", one.id(), address);
+      } else {
+        continue;
       }
+      save();
+      return one.parsed().seal(welcomes.apply(Secret.of(one.key())).json(), random);
     }
     log.debug("A guest had no invitation from={}", from.getHostAddress());
     return NOTHING;
   }
 
   private void forgetOld() {
-    open.removeIf(one -> !clock.instant().isBefore(one.until));
+    if (open.removeIf(one -> !clock.instant().isBefore(Instant.parse(one.until())))) {
+      save();
+    }
   }
 
   private Invitation told(Open one) {
-    return new Invitation(one.id, Duration.between(clock.instant(), one.until), one.guest);
+    return new Invitation(
+        one.id(),
+        Duration.between(clock.instant(), Instant.parse(one.until())),
+        Optional.of(one.guest()).filter(it -> !it.isEmpty()),
+        one.issuer());
   }
 
   /** Returns those that are open, the oldest first. */
@@ -200,10 +270,14 @@ public final class Invitations implements AutoCloseable {
 
   /** Withdraws one; tells whether there was such a one. */
   public synchronized boolean withdraw(String id) {
-    return open.removeIf(one -> one.id.equals(id));
+    boolean found = open.removeIf(one -> one.id().equals(id));
+    if (found) {
+      save();
+    }
+    return found;
   }
 
-  /** Withdraws all and closes the door. */
+  /** Closes the door; what is stored stays for the next agent. */
   @Override
   public synchronized void close() {
     open.clear();

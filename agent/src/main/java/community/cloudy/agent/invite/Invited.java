@@ -99,7 +99,7 @@ public record Invited(Guest guest, Welcome welcome) {
 
   /**
    * Returns what makes a configured node a member. The community's LDAP directory is left out: its
-   * people would get into apps that are open to all of the node's accounts.
+   * people would get the web proxy of a node that is in use already.
    *
    * @param keyFile where the gossip key is; empty if the community has none
    */

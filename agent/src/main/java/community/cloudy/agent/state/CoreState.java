@@ -43,6 +43,8 @@ final class CoreState {
           cache("services/announced", TEXT),
           cache("discovery/configured", TEXT),
           cache("alerts.json", JSON),
+          // A restore must not open a withdrawn one again.
+          cache("invitations.json", JSON).notSaved(),
           decision(Inventory.PINS, LINES).asRequired(),
           decision("discovery/announcements.json", JSON),
           decision(Inventory.AGREEMENTS, JSON).asRequired(),

@@ -5,6 +5,7 @@ import community.cloudy.agent.alerts.AlertSettings;
 import community.cloudy.agent.alerts.Courier;
 import community.cloudy.agent.api.call.Blocking;
 import community.cloudy.agent.api.call.Node;
+import community.cloudy.agent.api.community.Welcomes;
 import community.cloudy.agent.api.jobs.Jobs;
 import community.cloudy.agent.api.stream.Waiting;
 import community.cloudy.agent.api.stream.Watch;
@@ -60,8 +61,7 @@ public final class ApiRig implements AutoCloseable {
   private final ModuleHost modules;
   private final Updates updates;
   private final Map<Role, String> tokens = new EnumMap<>(Role.class);
-  private final Invitations invitations =
-      new Invitations(InstantSource.system(), new SecureRandom());
+  private final Invitations invitations;
   private ApiServer server;
 
   public ApiRig(Path folder) throws IOException {
@@ -81,7 +81,18 @@ public final class ApiRig implements AutoCloseable {
     containers = containers(config, folder, community);
     modules = modules(config, community, changes, people, folder);
     updates = updates(community, containers, folder);
+    invitations = invitations(folder);
+    new Welcomes(node()).start();
     server = start();
+  }
+
+  static Invitations invitations(Path folder) {
+    return new Invitations(
+        InstantSource.system(), new SecureRandom(), folder.resolve("invitations.json"));
+  }
+
+  public Optional<ContainerHost> containers() {
+    return containers;
   }
 
   /** Returns what looks after updates; it is always night for it. */
@@ -101,7 +112,7 @@ public final class ApiRig implements AutoCloseable {
     Path file =
         Files.writeString(
             folder.resolve("cloudy.yaml"),
-            "node: {data: %1$s}\n%5$sapi: {socket: %1$s/sock%2$s%3$s}\n%4$s\n"
+            "node: {data: %1$s}\n%5$s%6$sapi: {socket: %1$s/sock%2$s%3$s}\n%4$s\n"
                 .formatted(
                     folder,
                     listen,
@@ -109,7 +120,10 @@ public final class ApiRig implements AutoCloseable {
                     String.join("\n", sections),
                     List.of(sections).stream().anyMatch(section -> section.startsWith("containers"))
                         ? ""
-                        : "containers: {engine: }\n"));
+                        : "containers: {engine: }\n",
+                    String.join("", sections).contains("gossip:")
+                        ? ""
+                        : "gossip: {bind: '0.0.0.0:7946'}\n"));
     return new ConfigFiles(Optional.of(file), List.of()).load();
   }
 
@@ -133,7 +147,7 @@ public final class ApiRig implements AutoCloseable {
         changes,
         community.events(),
         people,
-        new Invitations(InstantSource.system(), new SecureRandom()),
+        invitations(folder),
         Optional.empty(),
         modules,
         updates(community, Optional.empty(), folder),

@@ -9,7 +9,6 @@ import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.community.Changes;
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ConfigFiles;
-import community.cloudy.agent.invite.Invitations;
 import community.cloudy.agent.modules.ModuleHost;
 import community.cloudy.agent.people.People;
 import community.cloudy.agent.reload.RunningConfig;
@@ -18,9 +17,7 @@ import community.cloudy.gossip.serf.MemberStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,7 +77,7 @@ final class ApiServerTest {
         changes,
         community.events(),
         people,
-        new Invitations(InstantSource.system(), new SecureRandom()),
+        ApiRig.invitations(folder),
         Optional.empty(),
         modules,
         ApiRig.updates(community, Optional.empty(), folder),

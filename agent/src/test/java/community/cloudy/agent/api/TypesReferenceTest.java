@@ -64,6 +64,7 @@ final class TypesReferenceTest {
           "UserRemoved",
           "Images",
           "Installed",
+          "Invitations",
           "Invited",
           "Jobs",
           "LoginDelays",

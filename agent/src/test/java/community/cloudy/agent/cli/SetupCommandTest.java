@@ -95,6 +95,16 @@ final class SetupCommandTest {
   }
 
   @Test
+  void joinsWithoutAKeyOnlyIfToldTo() throws IOException {
+    assertThat(setup("--yes", "--join", "10.1.2.3")).isEqualTo(2);
+    assertThat(shell.err()).contains("--key", "gossip key");
+
+    assertThat(setup("--yes", "--join", "10.1.2.3", "--key", "none")).isZero();
+    assertThat(written().gossip().keys()).isEmpty();
+    assertThat(written().gossip().isClosed()).isFalse();
+  }
+
+  @Test
   void takesTheKeyOfAnEarlierTime() throws IOException {
     setup("--yes");
     byte[] key = Files.readAllBytes(folder.resolve("gossip.key"));

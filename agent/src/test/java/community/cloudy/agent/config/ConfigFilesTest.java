@@ -87,7 +87,7 @@ final class ConfigFilesTest {
                 true,
                 true,
                 true,
-                List.of(),
+                GossipConfig.LOOPBACK,
                 Duration.ofDays(1)));
     assertThat(config.discovery())
         .isEqualTo(

@@ -2,12 +2,15 @@ package community.cloudy.agent.invite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import community.cloudy.auth.Secret;
 import community.cloudy.settings.HostPort;
 import community.cloudy.settings.Hosts;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,8 +18,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Guests and the door, over loopback. */
 @Timeout(60)
@@ -32,7 +37,14 @@ final class InvitationsTest {
           "");
 
   private final AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
-  private final Invitations invitations = new Invitations(now::get, new SecureRandom());
+  @TempDir private Path folder;
+  private Invitations invitations;
+
+  @BeforeEach
+  void start() {
+    invitations = new Invitations(now::get, new SecureRandom(), folder.resolve("invitations.json"));
+    invitations.start(InetAddress.getLoopbackAddress(), key -> WELCOME);
+  }
 
   @AfterEach
   void close() {
@@ -46,7 +58,8 @@ final class InvitationsTest {
             here,
             port -> List.of(new HostPort("127.0.0.1", port)),
             Duration.ofHours(1),
-            () -> WELCOME)
+            WELCOME.key(),
+            "maria")
         .code();
   }
 
@@ -57,6 +70,32 @@ final class InvitationsTest {
   }
 
   @Test
+  void anOpenOneOutlastsARestartAndAWithdrawnOrUsedOneDoesNot() throws IOException {
+    InviteCode withdrawn = make();
+    InviteCode used = make();
+    InviteCode kept = make();
+    invitations.withdraw("1");
+    new Guest(used).done();
+
+    int port = invitations.port().orElseThrow();
+    invitations.close();
+    await().ignoreExceptions().until(() -> isFree(port));
+    start();
+
+    assertThat(invitations.list()).extracting(Invitations.Invitation::id).containsExactly("3");
+    assertThat(new Guest(kept).welcome().community()).isEqualTo(WELCOME.community());
+    refuses(withdrawn);
+    refuses(used);
+  }
+
+  /** The thread that accepts lets go of the port a moment after it is closed. */
+  private static boolean isFree(int port) throws IOException {
+    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      return socket.isBound();
+    }
+  }
+
+  @Test
   void aGuestMayAskAgainUntilItIsIn() throws IOException {
     Guest guest = new Guest(make());
 
@@ -64,7 +103,7 @@ final class InvitationsTest {
     assertThat(guest.welcome()).isEqualTo(WELCOME);
     assertThat(invitations.list())
         .singleElement()
-        .satisfies(one -> assertThat(one.guest()).contains(InetAddress.getLoopbackAddress()));
+        .satisfies(one -> assertThat(one.guest()).contains("127.0.0.1"));
 
     InviteCode other = make();
     guest.done();
@@ -103,14 +142,17 @@ final class InvitationsTest {
             Stream.of("10.1.2.3:7946", "127.0.0.1:7000", "127.0.0.2:7001")
                 .map(HostPort::parse)
                 .toList());
-    try (Invitations inviter = new Invitations(now::get, new SecureRandom())) {
+    try (Invitations inviter =
+        new Invitations(now::get, new SecureRandom(), folder.resolve("other.json"))) {
+      inviter.start(Hosts.address("127.0.0.2"), key -> welcome);
       InviteCode code =
           inviter
               .make(
                   Hosts.address("127.0.0.2"),
                   port -> List.of(stranger, new HostPort("127.0.0.2", port)),
                   Duration.ofHours(1),
-                  () -> welcome)
+                  welcome.key(),
+                  "maria")
               .code();
       Guest guest = new Guest(InviteCode.parse(code.text()));
 

@@ -21,6 +21,7 @@ final class StoredRecords {
       backups/**/damage.json                  .containers.backup.Scrub$Damage
       backups/damaged.json                    .containers.backup.Integrity$Archives
       images.json                             Map<.containers.images.FetchedImages$Entry>
+      invitations.json                        .agent.invite.Invitations$Stored
       peers/router-mappings.json              .agent.peers.RouterMapping$Stored
       updates.json                            .agent.updates.Updates$Kept
       stacks/.state/.access/*.json            .containers.access.StackAccess

@@ -1,9 +1,12 @@
 package community.cloudy.agent.api.community;
 
+import community.cloudy.agent.api.call.ApiException;
 import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.Node;
+import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.invite.Invited;
+import community.cloudy.base.Message;
 import community.cloudy.services.spi.json.Doc;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,9 +36,16 @@ final class CommunityEndpoints {
   CompletableFuture<Reply> join(Call call) {
     Join asked = call.body().as(Join.class);
     Invited.refuseAmong(asked.addresses());
+    requireOpen(node);
     return node.community()
         .join(asked.addresses(), asked.ignoreOldEvents())
         .thenApply(joined -> Reply.json(new Joined(joined)));
+  }
+
+  static void requireOpen(Node node) {
+    if (node.config().gossip().isClosed()) {
+      throw new ApiException(ProblemCode.CONFLICT, Message.of("gossip-closed"));
+    }
   }
 
   /** Leaves; the agent stops once the caller has its answer. */
