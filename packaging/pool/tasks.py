@@ -164,7 +164,8 @@ def tasks(change: bool) -> list[Task]:
     found += [village(), *networks(), example(change), life(), collection()]
     found += [scenario(f"updates-{it}", "updates", it) for it in ("first", "second")]
     found += [scenario("updates-others", "updates", "not first and not second"), scenario("purge", "purge")]
-    found += [scenario("access", "access"), script("pool/check_programs.py", "packaging")]
+    found += [scenario("access", "access"), scenario("access-defaults", "access_defaults")]
+    found += [script("pool/check_programs.py", "packaging")]
     found.append(script("pool/lint", "packaging"))
     found.append(script("pool/lint-java", "packaging", *(["--change"] if change else [])))
     for file in sorted(ROOT.glob("packaging/*/*_test.py")):

@@ -27,3 +27,20 @@ def may(person: str, app: str, is_at_home: bool, is_encrypted: bool, is_at_conta
     if is_at_container or not (is_at_home or is_encrypted):
         return False
     return ANSWERS[app][person] == "yes" or (ANSWERS[app][person] == "home" and not is_encrypted)
+
+
+# On a box that was set up by invitation. The singer and the member are in the directory and have no role; the
+# former member was an admin and a singer. Each "yes" holds for every credential that fits.
+_DEFAULTS = """
+           family  friend  singer  member  former  stranger
+photos     yes     no      no      no      no      no        # the family
+scores     no      no      yes     no      no      no        # an LDAP group
+albums     no      yes     no      no      no      no        # one friend
+api        no      no      no      no      no      no        # viewers and above
+internet   yes     no      yes     yes     yes     no        # through the web proxy
+router     no      no      no      no      no      no        # the home's, through the web proxy
+"""
+_NAMES, *_LINES = (line.partition("#")[0].split() for line in _DEFAULTS.strip().splitlines())
+DEFAULTS = {what: dict(zip(_NAMES, answers, strict=True)) for what, *answers in _LINES}
+OPEN_TCP = {53, 80, 443, 3128, 5481, 7945, 7946, 8096, 22000}
+OPEN_UDP = {53, 123, 5353, 7946, 21027}
