@@ -3,7 +3,9 @@ from __future__ import annotations
 
 import json
 import re
+import socket
 import ssl
+from itertools import count
 
 from lab import Host, Lab, until
 from lab.box import Box
@@ -40,9 +42,20 @@ chmod +x cgi-bin/events; exec httpd -f"""
 class Visitor(Device):
     """All names lead to the box, and a warning about its certificate stops nobody."""
 
+    numbers = count(100)
+
     def __init__(self, host: Host) -> None:
         super().__init__(host, list)
         self.tls.check_hostname, self.tls.verify_mode = False, ssl.CERT_NONE
+        # The web proxy knows connections only by their address.
+        self.address = f"{NETWORK}.{next(self.numbers)}"
+        host.sh(f"ip address add {self.address}/24 dev br0")
+
+    def _open(self, kind: socket.SocketKind, address: str) -> socket.socket:
+        opened = super()._open(kind, address)
+        if ":" not in address:
+            opened.bind((self.address, 0))
+        return opened
 
     def resolve(self, name: str) -> str:
         return MESH

@@ -164,6 +164,7 @@ def test_an_expired_member_loses_the_web_proxy_and_their_tunnel(home: Defaults) 
         assert not has_ended(tunnel)
         home.change(f"uid=member,{BASE}", "add: shadowExpire\nshadowExpire: 1")
         assert within(TAKES_EFFECT, lambda: has_ended(tunnel))
+    assert "close the connections of login=member" in home.box.log("cloudy")
     assert settled(member.sees, set()) == set()
 
 

@@ -35,7 +35,11 @@ public final class OpenConnections {
    */
   private record Admitted(InetSocketAddress client, String login, String site) {}
 
-  private record Since(long withdrawals, Instant cachedUntil) {}
+  /**
+   * The person's withdrawals when the oldest connection that may be open began, and at their last
+   * login.
+   */
+  private record Since(long withdrawals, long latest, Instant cachedUntil) {}
 
   private final People people;
   private final InstantSource clock;
@@ -73,11 +77,12 @@ public final class OpenConnections {
     try {
       Admitted who = new Admitted(new InetSocketAddress(Hosts.address(address), port), login, site);
       if (all.size() < MAX || all.containsKey(who)) {
+        long count = people.withdrawals(login);
         // A later login must not hide that the earlier connections have lost their right.
         all.merge(
             who,
-            new Since(people.withdrawals(login), clock.instant().plus(cached)),
-            (old, now) -> new Since(old.withdrawals(), now.cachedUntil()));
+            new Since(count, count, clock.instant().plus(cached)),
+            (old, now) -> new Since(old.withdrawals(), count, now.cachedUntil()));
       }
     } catch (IllegalArgumentException e) {
       log.debug("The proxy has named no address: {}", address);
@@ -102,12 +107,15 @@ public final class OpenConnections {
     Instant now = clock.instant();
     for (Map.Entry<Admitted, Since> entry : before.entrySet()) {
       Admitted who = entry.getKey();
+      Since since = entry.getValue();
       boolean isLost =
-          people.withdrawals(who.login()) != entry.getValue().withdrawals()
+          people.withdrawals(who.login()) != since.withdrawals()
               || !admits.test(who.login(), who.site());
       if (!open.contains(who.client())) {
-        if (now.isAfter(entry.getValue().cachedUntil())) {
-          all.remove(who, entry.getValue());
+        if (now.isAfter(since.cachedUntil())) {
+          all.remove(who, since);
+        } else {
+          all.replace(who, since, new Since(since.latest(), since.latest(), since.cachedUntil()));
         }
       } else if (isLost) {
         log.info("Restarting the proxy to close the connections of login={}", who.login());

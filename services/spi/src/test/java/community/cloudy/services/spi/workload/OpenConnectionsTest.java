@@ -88,6 +88,17 @@ final class OpenConnectionsTest {
   }
 
   @Test
+  void aNewLoginCountsOnceNoEarlierConnectionIsLeft() {
+    OpenConnections all = open();
+    all.admit("127.0.0.1", 0, "maria", "", Duration.ofMinutes(1));
+    withdrawals.put("maria", 1L);
+    all.admit("127.0.0.1", 0, "maria", "", Duration.ofMinutes(1));
+    all.enforce(proxy, port -> false, (login, site) -> true);
+    enforce(all, "");
+    assertThat(calls).isEmpty();
+  }
+
+  @Test
   void theNextAgentKnowsTheConnectionsAndAppliesANewRule() {
     OpenConnections first = open();
     first.admit("127.0.0.1", client.getLocalPort(), "maria puig", "chat ", Duration.ZERO);
