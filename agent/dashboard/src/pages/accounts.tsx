@@ -164,8 +164,7 @@ function AdmitMember({ reload }: { reload: Reload }) {
   };
   return (
     <Card title={t.admit}>
-      <p class="dim">{t.admitLead}</p>
-      <Field label={t.login}>
+      <Field label={t.login} hint={t.admitLead}>
         <input ref={name} required autocomplete="off" autocapitalize="none" />
       </Field>
       <div class="row">

@@ -42,6 +42,8 @@ export const apps = texts(
     orAnotherName: 'To start empty, choose another name.',
     reuse: 'Use them',
     audiences: { household: 'My family', me: 'Only me', everybody: 'Everybody' },
+    privateStack:
+      'People sign in first. Until the box has HTTPS, it opens only on your home network, unencrypted.',
     openAnyway: 'Open it to everybody',
     cannotBePrivate: (why: string) =>
       `This app cannot be private: ${why}. Whoever reaches the box reaches the ports that it publishes.`,
@@ -133,6 +135,8 @@ export const apps = texts(
     orAnotherName: 'Per començar de zero, trieu un altre nom.',
     reuse: 'Fes-les servir',
     audiences: { household: 'La família', me: 'Només jo', everybody: 'Tothom' },
+    privateStack:
+      'Cal iniciar sessió. Mentre l’equip no tingui HTTPS, només s’obre a la xarxa de casa, sense xifrar.',
     openAnyway: 'Obre-la a tothom',
     cannotBePrivate: (why) =>
       `Aquesta aplicació no pot ser privada: ${why}. Qui arribi a l’equip arriba als ports que publica.`,
@@ -225,6 +229,8 @@ export const apps = texts(
     orAnotherName: 'Para empezar de cero, elija otro nombre.',
     reuse: 'Usarlos',
     audiences: { household: 'Mi familia', me: 'Solo yo', everybody: 'Todos' },
+    privateStack:
+      'Hay que iniciar sesión. Mientras el equipo no tenga HTTPS, solo se abre en la red de casa, sin cifrar.',
     openAnyway: 'Abrirla a todos',
     cannotBePrivate: (why) =>
       `Esta aplicación no puede ser privada: ${why}. Quien llegue al equipo llega a los puertos que publica.`,

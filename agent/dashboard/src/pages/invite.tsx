@@ -43,14 +43,18 @@ export function Invite() {
         </div>
       )}
       {invited && <BehindRouter key={invited.code} code={invited.code} renew={renew} />}
-      {others.map(({ id, expires, guest }) => (
-        <p class="row" key={id}>
-          <span class="grow">
-            {t.inviteOpen(id, moment(expires))} {guest}
-          </span>
-          <Button onClick={() => withdraw(id)}>{t.withdraw}</Button>
-        </p>
-      ))}
+      {others.length > 0 && (
+        <ul class="list">
+          {others.map(({ id, expires, guest }) => (
+            <li key={id}>
+              <span class="grow">
+                {t.inviteOpen(id, moment(expires))} {guest}
+              </span>
+              <Button onClick={() => withdraw(id)}>{t.withdraw}</Button>
+            </li>
+          ))}
+        </ul>
+      )}
       <div class="row end">
         {invited && <Button onClick={() => withdraw(invited.id)}>{t.withdraw}</Button>}
         <Button kind="primary" onClick={create}>

@@ -79,7 +79,7 @@ export function NewStack({ swarm }: { swarm: boolean }) {
       </Field>
       <Field
         label={words.whoFor}
-        hint={wanted === 'everybody' ? words.everybodyHow : words.privateAtHome}
+        hint={wanted === 'everybody' ? words.everybodyHow : words.privateStack}
       >
         <select
           value={wanted}
