@@ -211,7 +211,7 @@ final class AccessNode implements AutoCloseable {
   Doorway.Site sent(String stack) {
     Optional<Allowed> who =
         Optional.ofNullable(rules().allowed().get(id(stack)))
-            .map(rule -> access.translator().sent(rule, portable().localAccounts()));
+            .map(rule -> access.translator().sent(rule, portable().localAccounts(), List.of()));
     return new Doorway.Site(
         services.get(stack),
         List.of(stack),
