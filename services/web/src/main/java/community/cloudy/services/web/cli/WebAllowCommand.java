@@ -77,7 +77,11 @@ final class WebAllowCommand implements Runnable {
       throw new CliException(
           Terminal.WRONG_USE, "Specify only one of: logins and groups, --people, or --everybody.");
     }
-    if (everybody && named(cloudy, site).isEmpty()) {
+    if (site.contains("/") && named(cloudy, site).isEmpty()) {
+      throw new CliException(
+          Terminal.WRONG_USE,
+          "A rule applies to a whole site, not to a path. Name the site alone.");
+    } else if (everybody && named(cloudy, site).isEmpty()) {
       cloudy.print(set(site), "Removed the rule for " + site + ", which had no site.");
       return;
     }
@@ -260,7 +264,13 @@ final class WebAllowCommand implements Runnable {
                     AccountReference.parse(it.asText())
                         .map(one -> one.label() + " (not an account here)")
                         .orElse(it.asText())));
-    rule.path("groups").forEach(group -> names.add("members of " + group.asText()));
+    rule.path("groups")
+        .forEach(
+            group ->
+                names.add(
+                    group.asText().equals("guest")
+                        ? "the household"
+                        : "members of " + group.asText()));
     return names;
   }
 
