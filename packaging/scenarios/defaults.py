@@ -109,12 +109,14 @@ class Defaults:
         until("the directory answers", lambda: self.mesh.sh(f"ldapsearch -x -b {BASE}"))
 
     def change(self, entry: str, ldif: str) -> None:
-        self.mesh.sh(f"ldapmodify -x -D cn=keeper,{BASE} -w keeper", f"dn: {entry}\nchangetype: modify\n{ldif}")
+        change = f"dn: {entry}\nchangetype: modify\n{ldif}"
+        self.mesh.sh(f"ldapmodify -x -D cn=keeper,{BASE} -w keeper", change)
 
     def connect_home(self, router: Host) -> None:
         """The home has a 10.x network, as the mesh has. Visitors in the mesh add routes through the box."""
         run(*f"ip link add home0 netns {self.box.pid} type veth peer name eth0 netns {router.pid}".split())
-        for host, card, address, address6 in ((self.box, "home0", HOME, HOME6), (router, "eth0", ROUTER, ROUTER6)):
+        ends = (self.box, "home0", HOME, HOME6), (router, "eth0", ROUTER, ROUTER6)
+        for host, card, address, address6 in ends:
             host.sh(f"""ip address add {address}/24 dev {card}; ip address add {address6}/64 dev {card} nodad
                 ip link set {card} up""")
         router.sh("mkdir www; echo marker-of-router >www/index.html")
@@ -129,13 +131,16 @@ class Defaults:
             cloudy user add joan --role guest --password-file password
             cloudy user add quim --role guest --password-file password; cloudy user friend quim
             cloudy graphs add tablet 192.168.1.60 --title marker-of-tablet""")
-        until("cellar is signed", lambda: box.sh("cloudy web sign cellar --root root.p12 --password-file password"))
+        sign = "cloudy web sign cellar --root root.p12 --password-file password"
+        until("cellar is signed", lambda: box.sh(sign))
         rules = {"photos": "--people", "scores": f"--group {CHOIR}", "albums": "quim"}
         for number, (app, rule) in enumerate(rules.items()):
-            labels = {"cloudy.service.type": "website", "cloudy.service.name": app, "cloudy.service.path": "/"}
+            labels = {"cloudy.service.type": "website", "cloudy.service.name": app,
+                      "cloudy.service.path": "/"}
             service = {"image": IMAGE, "ports": [f"{8300 + number}:80"], "labels": labels,
                        "environment": {"APP": app}, "command": ["/bin/sh", "-c", SERVE]}
-            box.sh(f"cat >app.yaml; cloudy stack create {app} -f app.yaml", json.dumps({"services": {"web": service}}))
+            box.sh(f"cat >app.yaml; cloudy stack create {app} -f app.yaml",
+                   json.dumps({"services": {"web": service}}))
             self.allow(app, rule)
 
     def allow(self, app: str, rule: str) -> None:

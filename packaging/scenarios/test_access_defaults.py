@@ -23,7 +23,8 @@ APPS = ("photos", "scores", "albums")
 LOGINS = {"family": "joan", "friend": "quim", "singer": "singer", "member": "member", "former": "former",
           "stranger": ""}
 # What a stranger would ask each web server for.
-PATHS = ("", "snpservices/graphs/cnml2mrtgcsv.php", "snpservices/index.php?call=liveping&count=1&ip=192.168.1.60")
+PATHS = ("", "snpservices/graphs/cnml2mrtgcsv.php",
+         "snpservices/index.php?call=liveping&count=1&ip=192.168.1.60")
 # The recheck runs twice a minute, and connections are looked at every ten seconds.
 TAKES_EFFECT = 120
 FIRST_CLIENT_PORT = 32768
@@ -100,8 +101,9 @@ class Person:
             pages = {kind: browser.visit(url) for kind, browser in self.browsers.items()}
             pages["device password"] = Browser(self.device).fetch(url, X_Cloudy_Device=self.device_password)
             seen |= {(app, kind) for kind, page in pages.items() for app in markers(page.text)}
-        for kind, page in (("session", self.dashboard.fetch(f"{API}/v1/members")),
-                           ("token", self.program.fetch(f"{API}/v1/members", Authorization=f"Bearer {self.token}"))):
+        members = f"{API}/v1/members"
+        for kind, page in (("session", self.dashboard.fetch(members)),
+                           ("token", self.program.fetch(members, Authorization=f"Bearer {self.token}"))):
             seen |= {("api", kind)} if page.status == 200 else set()
         return seen
 
@@ -175,13 +177,15 @@ def test_no_port_and_no_container_shows_a_stranger_anything_private(home: Defaul
         for path in PATHS:
             with suppress(Failure):
                 text = Browser(device).fetch(url + path).text
-                seen |= {(it, way.owner) for it in markers(text)} | ({("ping", url)} if "PING" in text else set())
+                seen |= {(it, way.owner) for it in markers(text)}
+                seen |= {("ping", url)} if "PING" in text else set()
     assert not seen
 
 
 def test_only_the_documented_ports_listen(home: Defaults) -> None:
     def listening(protocol: str) -> set[int]:
-        places = (line.split()[3].rpartition(":") for line in home.box.sh(f"ss -Hln --{protocol}").splitlines())
+        lines = home.box.sh(f"ss -Hln --{protocol}").splitlines()
+        places = (line.split()[3].rpartition(":") for line in lines)
         ports = {int(port) for host, _, port in places if host in ("*", "0.0.0.0", "[::]") or MESH in host}
         return {it for it in ports if protocol == "tcp" or it < FIRST_CLIENT_PORT}
 

@@ -46,7 +46,9 @@ export function WebPanel() {
   const Frame = certificate.value?.ends && !made ? Fold : Card;
   return (
     <>
-      {admin && certificate.value?.unconfirmed_root && <FirstRoot root={certificate.value.unconfirmed_root} />}
+      {admin && certificate.value?.unconfirmed_root && (
+        <FirstRoot root={certificate.value.unconfirmed_root} />
+      )}
       <Sites /> <Padlock live={certificate} />
       {admin && certificate.value?.root && <OtherRoot own={certificate.value.root} />}
       <CommunityDomain />

@@ -10,7 +10,8 @@ export const roots = texts(
     waits: 'Ask its keeper to sign this box under Reverse proxy. Until then, yours stays in use.',
     cancel: 'Keep mine',
     first: 'Is this your community’s root?',
-    compare: 'This box has been signed. Ask the keeper of the root certificate whether its fingerprint is:',
+    compare:
+      'This box has been signed. Ask the keeper of the root certificate whether its fingerprint is:',
     confirm: 'It is the same',
   },
   {
@@ -23,7 +24,8 @@ export const roots = texts(
       'Demaneu a qui el guarda que signi aquest equip a Proxy invers. Fins llavors es fa servir el vostre.',
     cancel: 'Mantén el meu',
     first: 'És l’arrel de la vostra comunitat?',
-    compare: 'Han signat aquest equip. Pregunteu a qui guarda el certificat arrel si la seva empremta és:',
+    compare:
+      'Han signat aquest equip. Pregunteu a qui guarda el certificat arrel si la seva empremta és:',
     confirm: 'És la mateixa',
   },
   {
@@ -36,7 +38,8 @@ export const roots = texts(
       'Pida a quien lo guarda que firme este equipo en Proxy inverso. Hasta entonces se usa el suyo.',
     cancel: 'Mantener el mío',
     first: '¿Es la raíz de su comunidad?',
-    compare: 'Han firmado este equipo. Pregunte a quien guarda el certificado raíz si su huella es:',
+    compare:
+      'Han firmado este equipo. Pregunte a quien guarda el certificado raíz si su huella es:',
     confirm: 'Es la misma',
   },
 );

@@ -19,7 +19,9 @@ export function FirstRoot({ root }: { root: string }) {
         <p>
           {t.compare} <code class="wrap">{root}</code>
         </p>
-        <Button kind="primary" onClick={confirm}>{t.confirm}</Button>
+        <Button kind="primary" onClick={confirm}>
+          {t.confirm}
+        </Button>
       </div>
     </Card>
   );

@@ -218,7 +218,7 @@ public final class Invitations implements AutoCloseable {
   private synchronized byte[] answer(byte[] proof, InetAddress from) {
     forgetOld();
     String address = from.getHostAddress();
-    for (Open one : open) {
+    for (Open one : List.copyOf(open)) {
       if (one.isProvedBy(proof, Guest.KNOCK) && List.of("", address).contains(one.guest())) {
         open.set(
             open.indexOf(one),

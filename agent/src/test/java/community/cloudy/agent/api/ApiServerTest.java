@@ -63,7 +63,7 @@ final class ApiServerTest {
     Path file = folder.resolve("cloudy.yaml");
     Files.writeString(
         file,
-        "node: {community: guifi}\napi: {listen: 127.0.0.1:0, socket: %s/sock, hosts: [attic.local]}\n"
+        "node: {community: guifi}\ngossip: {bind: 0.0.0.0}\napi: {listen: 127.0.0.1:0, socket: %s/sock, hosts: [attic.local]}\n"
             .formatted(folder));
     AgentConfig config = new ConfigFiles(Optional.of(file), List.of()).load();
     people = ApiRig.people(config, folder, () -> STARTED.plusSeconds(90));

@@ -109,7 +109,8 @@ final class ModulesApiTest {
     Path file = folder.resolve("cloudy.yaml");
     Files.writeString(
         file,
-        Files.readString(file) + "gossip: {profile: wan}\nlog: {level: warn}\n",
+        Files.readString(file).replace("gossip: {", "gossip: {profile: wan, ")
+            + "log: {level: warn}\n",
         StandardCharsets.UTF_8);
 
     JsonNode enabled = value("services.echo.enabled");

@@ -42,7 +42,8 @@ final class CloudyTest {
   @BeforeEach
   void startServer() throws IOException {
     Path file = folder.resolve("cloudy.yaml");
-    Files.writeString(file, "api: {listen: 127.0.0.1:0, socket: " + folder + "/sock}\n");
+    Files.writeString(
+        file, "gossip: {bind: 0.0.0.0}\napi: {listen: 127.0.0.1:0, socket: " + folder + "/sock}\n");
     AgentConfig config = new ConfigFiles(Optional.of(file), List.of()).load();
     server = ApiServer.start(ApiRig.node(config, community, changes, folder));
   }

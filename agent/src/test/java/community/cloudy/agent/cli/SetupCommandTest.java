@@ -56,7 +56,7 @@ final class SetupCommandTest {
         10.1.2.3:7946, 10.1.2.9
         n
         mesh
-
+        none
         ldaps://ldap.example.org
         dc=example,dc=org
         cn=Puig family,dc=example,dc=org

@@ -33,8 +33,7 @@ final class ConfigFilesTest {
       new AuthConfig(
           Optional.empty(),
           Optional.empty(),
-          new Roles(
-              Map.of(Role.ADMIN, Set.of(), Role.OPERATOR, Set.of(), Role.VIEWER, Set.of("*"))),
+          new Roles(Map.of(Role.ADMIN, Set.of(), Role.OPERATOR, Set.of(), Role.VIEWER, Set.of())),
           new Sessions.Limits(Duration.ofMinutes(30), Duration.ofHours(12), 10, 1000),
           true);
 

@@ -56,7 +56,7 @@ final class ConfigValuesTest {
     assertThat(values.get("containers.images.prune_after").value()).isEqualTo("30d");
     assertThat(values.get("discovery.hide_after").value()).isEqualTo("2h");
     assertThat(values.get("api.metrics_from").value()).isEqualTo("127.0.0.1, ::1");
-    assertThat(values.get("auth.roles.viewer").value()).isEqualTo("*");
+    assertThat(values.get("auth.roles.viewer").value()).isEmpty();
     assertThat(place(values.get("auth.roles.viewer"))).isEqualTo("default");
     // What is left empty to be switched off is written; what has a value all the same is not.
     assertThat(values.get("api.listen").value()).isEmpty();

@@ -82,7 +82,7 @@ final class PortListTest {
         "Up",
         ContainerHealth.NONE,
         Instant.EPOCH,
-        Map.of(ComposeLabels.SERVICE, "web"),
+        Map.of(ComposeLabels.SERVICE, "web", DeclaredSites.LABEL, "website"),
         List.of(ports),
         List.of(network));
   }

@@ -68,12 +68,12 @@ final class OpenConnectionsTest {
     all.admit("127.0.0.1", client.getLocalPort(), "maria", "chat", Duration.ZERO);
     all.admit("127.0.0.1", 1, "joan", "chat", Duration.ZERO);
     withdrawals.put("joan", 1L);
-    enforce(all, "");
+    enforce(all, "none");
     assertThat(calls).isEmpty();
 
     withdrawals.put("maria", 1L);
-    enforce(all, "");
-    enforce(all, "");
+    enforce(all, "none");
+    enforce(all, "none");
     assertThat(calls).containsExactly("restart");
   }
 
@@ -83,7 +83,7 @@ final class OpenConnectionsTest {
     all.admit("127.0.0.1", 0, "maria", "", Duration.ofMinutes(1));
     withdrawals.put("maria", 1L);
     all.admit("127.0.0.1", 0, "maria", "", Duration.ofMinutes(1));
-    enforce(all, "");
+    enforce(all, "none");
     assertThat(calls).containsExactly("restart");
   }
 
@@ -94,7 +94,7 @@ final class OpenConnectionsTest {
     withdrawals.put("maria", 1L);
     all.admit("127.0.0.1", 0, "maria", "", Duration.ofMinutes(1));
     all.enforce(proxy, port -> false, (login, site) -> true);
-    enforce(all, "");
+    enforce(all, "none");
     assertThat(calls).isEmpty();
   }
 
@@ -106,7 +106,7 @@ final class OpenConnectionsTest {
 
     OpenConnections next = open();
     assertThat(folder).isEmptyDirectory();
-    enforce(next, "");
+    enforce(next, "none");
     assertThat(calls).isEmpty();
     enforce(next, "chat ");
     assertThat(calls).containsExactly("restart");
