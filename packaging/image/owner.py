@@ -109,7 +109,14 @@ class Owner:
 
     def host_tenant(self) -> None:
         offer = "--memory 64m --cpus 1 --disk 256m --total-memory 256m --total-cpus 1 --total-disk 1g"
-        until("the owner offers hosting", lambda: self.cloudy("hosting", "offer", *offer.split()), PATIENCE)
+
+        def is_offered() -> bool:
+            """Under emulation the offer outlasts the command's patience, and is made all the same."""
+            if self.name not in self.cloudy("hosting", "hosts"):
+                self.cloudy("hosting", "offer", *offer.split())
+            return self.name in self.cloudy("hosting", "hosts")
+
+        until("the owner offers hosting", is_offered, PATIENCE)
         self.cloudy("user", "add", "maria", "--role", "tenant", "--password-file", self.secret)
         self.cloudy("login", "maria", "--password-file", self.secret, who="maria")
         self.install(TENANTS_APP, "maria")
