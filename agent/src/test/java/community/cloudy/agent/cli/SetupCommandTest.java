@@ -76,8 +76,7 @@ final class SetupCommandTest {
         .containsEntry(Role.GUEST, Set.of("cn=Puig family,dc=example,dc=org"))
         .containsEntry(Role.VIEWER, Set.of());
     assertThat(config.containers().engine()).isEmpty();
-    assertThat(shell.out())
-        .contains("Gossip key: a file, new or none [none]: ", "Written: " + file);
+    assertThat(shell.out()).contains("Gossip key: a file, new or none: ", "Written: " + file);
   }
 
   @Test

@@ -63,7 +63,15 @@ final class SambaIT extends DirectoryChanges {
     ca = authority.ca();
     provision(authority.sign("dc", "IP:" + HOST, 30));
     samba =
-        new ProcessBuilder("/usr/sbin/samba", "-i", "-M", "single", "-s", folder + "/etc/smb.conf")
+        new ProcessBuilder(
+                "/usr/sbin/samba",
+                "-i",
+                "-M",
+                "single",
+                "-s",
+                folder + "/etc/smb.conf",
+                // By default Samba accepts the old password for an hour after a change.
+                "--option=old password allowed period=0")
             .redirectErrorStream(true)
             .redirectOutput(folder.resolve("samba.log").toFile())
             .start();
@@ -90,7 +98,6 @@ final class SambaIT extends DirectoryChanges {
         "--dns-backend=NONE",
         "--adminpass=" + PASSWORD,
         "--option=server services=ldap",
-        "--option=old password allowed period=0",
         "--option=vfs objects=dfs_samba4 acl_xattr xattr_tdb",
         "--option=interfaces=" + HOST + "/8",
         "--option=bind interfaces only=yes",

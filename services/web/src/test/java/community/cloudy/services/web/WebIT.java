@@ -237,7 +237,7 @@ final class WebIT {
       String fingerprint = NodeChain.fingerprint(root.root());
       await().atMost(SOON).until(() -> door.issues().toString().contains(fingerprint));
       assertThat(door.own().chain()).isEmpty();
-      door.reload(bed.settings("root: '" + fingerprint + "'"));
+      door.reload(bed.settings("'root': '" + fingerprint + "'"));
       await().atMost(SOON).until(() -> bed.curl(installed).startsWith("-----BEGIN CERTIFICATE"));
       Path anchor = Files.writeString(folder.resolve("root.pem"), bed.curl(installed));
       String url = "https://" + SHOP + ":" + bed.secure + "/";
