@@ -72,7 +72,7 @@ public final class AccountService implements AutoCloseable {
     signIn.devices().onRevoke(credentials.withdrawals()::add);
     AccountService service = new AccountService(path, directory, credentials);
     AccountMigration migration =
-        new AccountMigration(path.getParent(), service.registry, credentials);
+        new AccountMigration(path.resolveSibling(""), service.registry, credentials);
     if (!service.registry.isStored()) {
       migration.register(directory.isPresent());
     }

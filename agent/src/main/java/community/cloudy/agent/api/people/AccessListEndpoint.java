@@ -7,7 +7,6 @@ import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.containers.HostTiles;
 import community.cloudy.agent.modules.HostPeople;
 import community.cloudy.auth.Account;
-import community.cloudy.auth.AccountService;
 import community.cloudy.auth.DirectoryState;
 import community.cloudy.services.spi.SiteDirectory;
 import community.cloudy.services.spi.SiteDirectory.SiteLink;
@@ -60,7 +59,6 @@ record AccessListEndpoint(Node node, UsersEndpoint users, Blocking blocking) {
   }
 
   private AccessList list(Asked asked) {
-    AccountService accounts = node.people().accounts();
     List<Account> found = matching(asked.q().orElse(""));
     Optional<SiteDirectory> proxy = node.modules().atWork(SiteDirectory.class);
     List<SiteLink> open =
