@@ -385,6 +385,7 @@ final class StandInIT {
 
   private void beStolen() throws Exception {
     String family = found("(?m)^(\\S{20,})$", attic.cloudy("device", "add", "admin", "phone"));
+    attic.cloudy("module", "config", "web", "standby_admins=admin");
     attic.cloudy("web", "allow", "pad", "--people");
     until(
         () ->
