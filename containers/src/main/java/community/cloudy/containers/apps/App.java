@@ -186,6 +186,11 @@ public record App(
     boolean isField() {
       return !Character.isDigit(port.charAt(0));
     }
+
+    /** Tells whether it is a web site on a port that the node chooses, and so can close. */
+    boolean isSite() {
+      return isField() && path().isPresent();
+    }
   }
 
   /**

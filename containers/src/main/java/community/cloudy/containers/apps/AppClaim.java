@@ -68,7 +68,7 @@ public final class AppClaim {
   static Map<String, byte[]> onNetwork(App app, Map<String, byte[]> files) {
     Map<String, String> ports = new TreeMap<>();
     for (App.Announced site : app.announces()) {
-      if (site.isField() && site.path().isPresent()) {
+      if (site.isSite()) {
         DotEnv.read(Installation.env(files), site.port())
             .ifPresent(it -> ports.put(site.port(), it.replace(FieldKind.Port.HERE, "")));
       }

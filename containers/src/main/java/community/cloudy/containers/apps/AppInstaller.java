@@ -162,7 +162,7 @@ public final class AppInstaller {
   }
 
   private static boolean hasSite(App app) {
-    return app.announces().stream().anyMatch(it -> it.isField() && it.path().isPresent());
+    return app.announces().stream().anyMatch(App.Announced::isSite);
   }
 
   private boolean opensByDoor(App app) {

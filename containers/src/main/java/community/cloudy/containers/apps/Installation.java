@@ -69,10 +69,7 @@ public record Installation(
 
   private static List<String> sitePorts(App app, String compose) {
     List<String> fields =
-        app.announces().stream()
-            .filter(site -> site.isField() && site.path().isPresent())
-            .map(App.Announced::port)
-            .toList();
+        app.announces().stream().filter(App.Announced::isSite).map(App.Announced::port).toList();
     for (String field : fields) {
       // Compose takes an address before a port there, and nowhere else.
       String rest = compose.replaceAll("(?:- *|\\[)[\"']?\\$\\{" + field + "}:\\d", "");
