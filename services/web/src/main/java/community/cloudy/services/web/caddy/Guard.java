@@ -147,11 +147,10 @@ public record Guard(
   /** Returns what finds out who calls a site: by a note, or else by asking. */
   ObjectNode handler(Site site) {
     ObjectNode noted =
-        Json.route(streams(), Json.handler("vars").put(STREAM, "{http.request.remote}"))
-            .without("terminal");
+        Json.passing(streams(), Json.handler("vars").put(STREAM, "{http.request.remote}"));
     if (!home.isEmpty()) {
       // A note does not say which device its cookie is for.
-      return Json.all(noted, Json.route(List.of(), question(ASK)).without("terminal"));
+      return Json.all(noted, Json.passing(List.of(), question(ASK)));
     } else if (!isTold(site)) {
       return Json.all(noted, Note.period(), askUnless(Note.left(notes)));
     }
@@ -177,7 +176,7 @@ public record Guard(
   private ObjectNode askUnless(ObjectNode known) {
     List<ObjectNode> any = new ArrayList<>(streams());
     any.add(Json.not(known));
-    return Json.route(any, question(ASK)).without("terminal");
+    return Json.passing(any, question(ASK));
   }
 
   /**

@@ -47,7 +47,12 @@ final class Json {
 
   /** Returns what is done in passing with requests that {@code match}. */
   static ObjectNode passing(ObjectNode match, JsonNode... handlers) {
-    return route(List.of(match), handlers).without("terminal");
+    return passing(List.of(match), handlers);
+  }
+
+  /** Returns the same for any of several matches; none means every request. */
+  static ObjectNode passing(List<ObjectNode> matches, JsonNode... handlers) {
+    return route(matches, handlers).without("terminal");
   }
 
   /** Returns what holds where {@code match} does not. */
