@@ -108,12 +108,10 @@ record RuleTranslator(People people, String node) {
    */
   Allowed sent(Allowed rule, List<People.Visitor> local, List<PersonName> admins) {
     // The standby does not know of this node's locks. Known members are sent by name anyway.
+    List<People.Visitor> locked = people.lockedAccounts();
     List<String> groups =
         ldapGroups(rule.groups().stream().map(GroupName::text).toList()).stream()
-            .filter(
-                group ->
-                    people.lockedAccounts().stream()
-                        .noneMatch(allowed(List.of(), List.of(group))::admits))
+            .filter(group -> locked.stream().noneMatch(allowed(List.of(), List.of(group))::admits))
             .toList();
     Stream<String> accounts =
         Stream.concat(local.stream(), people.directoryAccounts().stream())
