@@ -98,7 +98,7 @@ public final class PeopleWords {
             "Lists people with the web sites that each may open.",
             AccessListEndpoint.AccessList.class)
         .asks(AccessListEndpoint.Asked.class)
-        .more("LDAP groups count as of each person's last login; the directory is not asked.");
+        .more("LDAP groups count as the node last saw them; this call does not ask the directory.");
     api.tells("users", "Lists the local users.", UsersEndpoint.Users.class);
     api.tells("addUser", "Adds a local user.", LocalUser.class)
         .asks(UsersEndpoint.UserAdd.class)
