@@ -1,6 +1,6 @@
 package community.cloudy.agent.validation;
 
-import community.cloudy.services.spi.workload.SocketTable;
+import community.cloudy.base.SocketTable;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -219,7 +219,7 @@ final class Live implements Run {
         .orElse(false);
   }
 
-  private Health lookAtStreamer() throws IOException {
+  private Health lookAtStreamer() {
     int port = channel.ports().peers();
     boolean isSource = channel.kind() == Channel.Kind.SOURCE;
     if (!UdpPorts.isOpen(port) || (isSource && !UdpPorts.isOpen(channel.ports().input()))) {

@@ -110,14 +110,6 @@ final class CommandsTest {
   }
 
   @Test
-  void aLineOfTheSystemsTableTellsItsPort() {
-    assertThat(
-            UdpPorts.port(
-                "  12: 0100007F:1838 00000000:0000 07 00000000:00000000 00:00000000 0 0 0 0 1"))
-        .isEqualTo(6200);
-  }
-
-  @Test
   void timesAnMjpegCameraByTheClockButNotAnMjpegFilm() {
     String probed =
         "{\"streams\":[{\"codec_type\":\"video\",\"codec_name\":\"mjpeg\",\"avg_frame_rate\":\"%s\"}]}";

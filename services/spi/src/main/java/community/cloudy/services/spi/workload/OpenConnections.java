@@ -1,6 +1,7 @@
 package community.cloudy.services.spi.workload;
 
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.SocketTable;
 import community.cloudy.services.spi.People;
 import community.cloudy.services.spi.Workload;
 import community.cloudy.settings.Hosts;

@@ -1,4 +1,4 @@
-package community.cloudy.services.spi.workload;
+package community.cloudy.base;
 
 import java.io.BufferedReader;
 import java.io.IOException;
