@@ -4,6 +4,7 @@ import community.cloudy.containers.access.AccessRule;
 import community.cloudy.containers.access.AccessStore;
 import community.cloudy.containers.access.StackAccess;
 import community.cloudy.containers.stacks.StackFiles;
+import community.cloudy.containers.stacks.Stacks;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -76,29 +77,33 @@ public final class AppClaim {
     return Form.change(app, files, ports, port -> true);
   }
 
-  /** Admits only those accounts and the node's admins to a stack that is about to be made. */
-  static void restrict(AccessStore access, String stack, List<String> accounts) {
-    AccessRule rule = AccessRule.untilClaimed(accounts);
-    restrict(access, stack, rule, old -> old.rule().restricts() ? old : old.with(rule));
-  }
-
-  /** Gives a stack that is about to be made a rule; one that it has inherited is not widened. */
-  static void restrict(AccessStore access, String stack, AccessRule rule) {
-    restrict(access, stack, rule, old -> old.with(old.rule().and(rule)));
-  }
-
-  private static void restrict(
-      AccessStore access,
-      String stack,
-      AccessRule rule,
-      UnaryOperator<StackAccess.Site> inherited) {
+  /**
+   * Makes a stack that has a rule before it has containers. An inherited rule is not widened, and
+   * the new one is taken back if no stack comes of it.
+   */
+  static void createRestricted(Stacks stacks, String stack, AccessRule rule, Runnable create) {
+    AccessStore access = stacks.access();
+    boolean hadRules = access.get(stack).filter(it -> !it.removed()).isPresent();
+    UnaryOperator<AccessRule> narrowed =
+        old -> !old.restricts() ? rule : rule.awaitsClaim() ? old : old.and(rule);
     access.created(stack);
     access.change(
         all ->
             all.merge(
                 stack,
                 StackAccess.of(rule),
-                (old, fresh) -> old.map((service, site) -> inherited.apply(site))));
+                (old, fresh) ->
+                    old.map((service, site) -> site.with(narrowed.apply(site.rule())))));
+    try {
+      create.run();
+    } finally {
+      if (!stacks.keeps(stack)) {
+        lift(access, stack);
+        if (!hadRules && !rule.awaitsClaim()) {
+          access.removed(stack);
+        }
+      }
+    }
   }
 
   /** Admits the household to an app that was installed for it, unless an admin has set a rule. */

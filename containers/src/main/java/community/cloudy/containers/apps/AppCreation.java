@@ -4,6 +4,7 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.access.AccessRule;
+import community.cloudy.containers.access.StackAccess;
 import community.cloudy.containers.apps.AppInstaller.Order;
 import community.cloudy.containers.stacks.CheckedSaving;
 import community.cloudy.containers.stacks.StackException;
@@ -84,27 +85,22 @@ record AppCreation(
       String by,
       List<String> accounts,
       Progress progress) {
-    boolean isPrivate = order.audience() != Audience.EVERYBODY;
-    boolean closes = (isPrivate || AppClaim.isPending(files)) && !isTaken(stack);
-    boolean hadRules = stacks.access().get(stack).filter(it -> !it.removed()).isPresent();
-    boolean wasPrivate = hadRules && stacks.access().get(stack).orElseThrow().rule("").restricts();
-    if (closes && isPrivate) {
-      AppClaim.restrict(stacks.access(), stack, rule(order, files, accounts));
-    } else if (closes) {
-      AppClaim.restrict(stacks.access(), stack, accounts);
+    Runnable create =
+        () -> stacks.create(stack, AppChanges.wanted(files, order.allow()), by, progress);
+    // A name that is taken is refused, and must keep its rule.
+    if (isTaken(stack)) {
+      create.run();
+      return;
     }
-    if (wasPrivate && !isTaken(stack)) {
+    if (stacks.access().get(stack).filter(StackAccess::isPrivate).isPresent()) {
       progress.note(Message.of("app-kept-rule", stack).toString());
     }
-    try {
-      stacks.create(stack, AppChanges.wanted(files, order.allow()), by, progress);
-    } finally {
-      if (closes && !stacks.keeps(stack)) {
-        AppClaim.lift(stacks.access(), stack);
-        if (isPrivate && !hadRules) {
-          stacks.access().removed(stack);
-        }
-      }
+    if (order.audience() != Audience.EVERYBODY) {
+      AppClaim.createRestricted(stacks, stack, rule(order, files, accounts), create);
+    } else if (AppClaim.isPending(files)) {
+      AppClaim.createRestricted(stacks, stack, AccessRule.untilClaimed(accounts), create);
+    } else {
+      create.run();
     }
   }
 

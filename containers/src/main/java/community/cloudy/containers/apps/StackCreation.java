@@ -57,14 +57,6 @@ public record StackCreation(Stacks stacks, Engine engine, FrontDoor door) {
       throw new StackException(Code.CONFLICT, Message.of("private-needs-proxy", name));
     }
     AccessRule rule = door.rule(audience, accounts).orElse(AccessRule.CLOSED);
-    boolean hadRules = stacks.access().get(name).filter(it -> !it.removed()).isPresent();
-    AppClaim.restrict(stacks.access(), name, rule);
-    try {
-      stacks.create(name, wanted, by, progress);
-    } finally {
-      if (!hadRules && !stacks.keeps(name)) {
-        stacks.access().removed(name);
-      }
-    }
+    AppClaim.createRestricted(stacks, name, rule, () -> stacks.create(name, wanted, by, progress));
   }
 }
