@@ -50,7 +50,7 @@ public final class TenantApps {
     try {
       return shelf
           .find(card.catalogue(), card.id())
-          .filter(it -> it.app().announces().stream().anyMatch(site -> site.path().isPresent()))
+          .filter(it -> it.app().announces().stream().anyMatch(App.Announced::isSite))
           .map(it -> card.withMemory(memory(it)));
     } catch (PolicyException | AppException e) {
       // Its Compose file cannot be read, so it cannot be installed either.
