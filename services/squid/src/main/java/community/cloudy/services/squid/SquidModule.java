@@ -74,6 +74,7 @@ public final class SquidModule implements ServiceModule<SquidSettings, SquidInst
         cache("disk.conf", UNCHECKED),
         cache(IncludedFiles.COPY, UNCHECKED),
         cache(Blocklists.FOLDER, UNCHECKED).notSaved(),
+        cache("connections", UNCHECKED).notSaved(),
         cache("work", UNCHECKED).notSaved());
   }
 

@@ -116,6 +116,7 @@ public final class WebModule implements ServiceModule<WebSettings, WebInstance> 
         cache("own/door.env", TEXT),
         cache("own/issuers.json", JSON),
         cache("own/shown", TEXT),
+        cache("connections", UNCHECKED).notSaved(),
         cache("work", UNCHECKED).notSaved(),
         cache("shown", UNCHECKED).notSaved());
   }
