@@ -57,6 +57,7 @@ public final class Watch {
   private volatile Sources settings;
   private volatile Inventory listed = Inventory.EMPTY;
   private volatile Inventory complete = Inventory.EMPTY;
+  private final Set<String> importedIds = new HashSet<>();
   private volatile Inventory imported = Inventory.EMPTY;
   private volatile boolean stale;
   private volatile List<SourceState> states = List.of();
@@ -174,9 +175,7 @@ public final class Watch {
     Map<String, Device> devices = new LinkedHashMap<>();
     listed.all().forEach(device -> devices.put(device.id(), ports.with(device)));
     complete = new Inventory(devices, listed.nodes());
-    Set<String> ids = new HashSet<>();
-    List.of("cnml", "csv").forEach(it -> read(it).devices().forEach(one -> ids.add(one.id())));
-    devices.keySet().retainAll(ids);
+    devices.keySet().retainAll(importedIds);
     imported = new Inventory(devices, listed.nodes());
   }
 
@@ -397,6 +396,10 @@ public final class Watch {
 
   private synchronized void list() {
     listed = new Merging(settings, ports, names).of(read("cnml"), read("csv"), nodesOfCommunity);
+    importedIds.clear();
+    for (String source : List.of("cnml", "csv")) {
+      read(source).devices().forEach(it -> importedIds.add(it.id()));
+    }
     complete();
   }
 
