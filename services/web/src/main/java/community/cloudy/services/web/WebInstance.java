@@ -463,11 +463,13 @@ public final class WebInstance
     return applied.made();
   }
 
-  /** Returns the sites of stacks that are stopped, or that are public without labels, by id. */
+  /** Returns the sites of stacks that are stopped, starting, or public without labels, by id. */
   Map<String, SiteAccess.StackSite> unserved() {
     Map<String, SiteAccess.StackSite> all = access().declared();
     all.keySet().removeAll(made().sites().byId().keySet());
-    context.containerServices().forEach(it -> all.remove(it.spec().id()));
+    context.containerServices().stream()
+        .filter(it -> !Sites.isWeb(it.spec().offer()))
+        .forEach(it -> all.remove(it.spec().id()));
     return all;
   }
 

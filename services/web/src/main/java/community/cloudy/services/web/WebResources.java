@@ -15,6 +15,7 @@ import community.cloudy.services.spi.SiteDirectory.SiteLink;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.settings.GroupName;
 import community.cloudy.services.spi.settings.PersonName;
+import community.cloudy.services.web.SiteAccess.StackSite;
 import community.cloudy.services.web.acme.PublicCertificate;
 import community.cloudy.services.web.caddy.Door;
 import community.cloudy.services.web.caddy.Site;
@@ -174,6 +175,8 @@ final class WebResources {
     Door door = web.made().door();
     Map<String, ContainerService> contained = new HashMap<>();
     web.context().containerServices().forEach(s -> contained.put(s.spec().id(), s));
+    // A site is served for a moment after its container has gone, and is still its stack's.
+    Map<String, StackSite> declared = web.access().declared();
     for (Map.Entry<String, Site> entry : web.made().sites().byId().entrySet()) {
       Site site = entry.getValue();
       Optional<Allowed> allowed =
@@ -188,7 +191,11 @@ final class WebResources {
               List.copyOf(site.labels()),
               allowed.map(RuleTranslator.NOBODY::equals),
               allowed.map(web.access().translator()::shown).map(SiteAllowed::of),
-              service.map(ContainerService::stack),
+              service
+                  .map(ContainerService::stack)
+                  .or(
+                      () ->
+                          Optional.ofNullable(declared.get(entry.getKey())).map(StackSite::stack)),
               service.map(ContainerService::isOpen),
               web.homeUrl(entry.getKey()),
               allowed.map(web.access().translator()::unknownLogins),
