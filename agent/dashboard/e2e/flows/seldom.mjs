@@ -133,6 +133,7 @@ async function prepare() {
       'cloudy.service.port': '80',
     },
   });
+  await until('it has a site', () => attic.cloudy('web', 'allow', 'album', '--people'));
   await done('/v1/backups', { stack: 'album' });
   await pairPhone();
 }
@@ -213,7 +214,6 @@ const TASKS = {
     async (hand, page) => {
       await toApp(hand, page, 'album');
       const access = card(page, t.access.title);
-      await hand.choose(access.getByRole('combobox'), 'some');
       await hand.write(field(access, t.access.friend), 'Joan');
       await hand.press(button(access, t.access.invite));
       const code = await access.locator('.invitation').innerText();
