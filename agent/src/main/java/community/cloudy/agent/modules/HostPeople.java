@@ -271,9 +271,14 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
   }
 
   @Override
-  public List<Visitor> lockedAccounts() {
+  public List<Visitor> restrictedAccounts() {
     return people.accounts().list().stream()
-        .filter(it -> it.origin() == Account.Origin.LDAP && it.state() == Account.State.LOCKED)
+        .filter(it -> it.origin() == Account.Origin.LDAP)
+        .filter(
+            it ->
+                it.state() == Account.State.LOCKED
+                    || (it.state() == Account.State.ACTIVE
+                        && !people.rules().factors().of(it.login()).isEmpty()))
         .map(it -> new Visitor(it.login(), "", it.directory().names(), Instant.EPOCH, id(it)))
         .toList();
   }

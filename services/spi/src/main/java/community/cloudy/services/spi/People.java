@@ -200,8 +200,11 @@ public interface People {
     return List.of();
   }
 
-  /** Returns the LDAP accounts that this node has locked, with their LDAP groups. Never blocks. */
-  default List<Visitor> lockedAccounts() {
+  /**
+   * Returns the LDAP accounts that are locked or have a second factor here, with their LDAP groups.
+   * Another node knows of neither. Never blocks.
+   */
+  default List<Visitor> restrictedAccounts() {
     return List.of();
   }
 

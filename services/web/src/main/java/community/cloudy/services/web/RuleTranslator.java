@@ -11,6 +11,9 @@ import community.cloudy.services.spi.settings.PersonName;
 import community.cloudy.services.web.settings.Allowed;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -101,25 +104,34 @@ record RuleTranslator(People people, String node) {
   }
 
   /**
-   * Returns a rule for a standby node: its LDAP groups, and the accounts that it admits now. An
-   * admin whom it names stays in it without their account, so that the standby reports them.
+   * Returns a rule for a standby node: its LDAP groups, and the accounts that it admits now. A
+   * person whom it names and who cannot log in there stays in it without an account, so that the
+   * standby reports them.
    *
    * @param admins those whose accounts may be copied
    */
   Allowed sent(Allowed rule, List<People.Visitor> local, List<PersonName> admins) {
-    // The standby does not know of this node's locks. Known members are sent by name anyway.
-    List<People.Visitor> locked = people.lockedAccounts();
+    // A group would let its restricted members in there. The other known ones are sent by name.
+    List<People.Visitor> restricted = people.restrictedAccounts();
+    Set<String> withheld =
+        restricted.stream().map(People.Visitor::login).collect(Collectors.toSet());
     List<String> groups =
         ldapGroups(rule.groups().stream().map(GroupName::text).toList()).stream()
-            .filter(group -> locked.stream().noneMatch(allowed(List.of(), List.of(group))::admits))
+            .filter(
+                group -> restricted.stream().noneMatch(allowed(List.of(), List.of(group))::admits))
             .toList();
+    Predicate<People.Visitor> mayGo =
+        who -> mayBeCopied(who, admins) && !withheld.contains(who.login());
     Stream<String> accounts =
         Stream.concat(local.stream(), people.directoryAccounts().stream())
-            .filter(
-                who ->
-                    rule.admits(who) && (mayBeCopied(who, admins) || isNamed(who, rule.logins())))
+            .filter(who -> rule.admits(who) && (mayGo.test(who) || isNamed(who, rule.logins())))
             .limit(MAX_SENT)
-            .map(it -> new AccountReference(it.login(), it.account().id()).text());
+            .map(
+                who ->
+                    new AccountReference(
+                            who.login(),
+                            mayGo.test(who) ? who.account().id() : AccountReference.NOBODY)
+                        .text());
     return allowed(
         Stream.concat(Stream.of(DIRECTORY + people.directoryId().orElse("")), accounts).toList(),
         groups);

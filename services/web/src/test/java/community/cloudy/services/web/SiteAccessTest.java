@@ -269,7 +269,7 @@ final class SiteAccessTest {
           }
 
           @Override
-          public List<Visitor> lockedAccounts() {
+          public List<Visitor> restrictedAccounts() {
             return List.of(new Visitor("pere", "", Set.of(CHOIR), Instant.EPOCH, id));
           }
         };
@@ -278,6 +278,37 @@ final class SiteAccessTest {
     assertThat(new RuleTranslator(people, "cellar").sent(rule, List.of(), List.of()).groups())
         .extracting(GroupName::text)
         .containsExactly("cn=band");
+  }
+
+  @Test
+  void aStandbyAdmitsNoLdapUserWhoHasASecondFactorHere() {
+    String own = account("maria").id();
+    var id = new People.AccountId(own, false, Set.of(own), Set.of());
+    var maria = new People.Visitor("maria", "", Set.of("guest"), Instant.EPOCH, id);
+    People people =
+        new People() {
+          @Override
+          public Login login(String name, String password, String from) {
+            return new Refused();
+          }
+
+          @Override
+          public List<Visitor> directoryAccounts() {
+            return List.of(maria);
+          }
+
+          @Override
+          public List<Visitor> restrictedAccounts() {
+            return List.of(maria);
+          }
+        };
+    var home = new RuleTranslator(people, "cellar");
+    Allowed named = RuleTranslator.allowed(List.of(account("maria").text()), List.of());
+
+    assertThat(home.sent(Allowed.HOUSEHOLD, List.of(), List.of()).admits(maria)).isFalse();
+    Allowed sent = home.sent(named, List.of(), List.of());
+    assertThat(sent.admits(maria)).isFalse();
+    assertThat(sent.logins().toString()).contains("maria");
   }
 
   private void lodge(Allowed sent) {
