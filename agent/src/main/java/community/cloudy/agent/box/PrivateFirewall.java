@@ -49,7 +49,7 @@ public final class PrivateFirewall implements EngineListener, AutoCloseable {
   private final AtomicBoolean due = new AtomicBoolean();
   private volatile List<Exposed> exposed = List.of();
 
-  // Only the worker uses these.
+  // Guarded by this.
   private Optional<List<String>> applied = Optional.empty();
   private boolean wasOn;
   private int pollsLeft;
@@ -66,6 +66,7 @@ public final class PrivateFirewall implements EngineListener, AutoCloseable {
   public static PrivateFirewall start(Engine engine, Stacks stacks, RootService root) {
     PrivateFirewall firewall = new PrivateFirewall(engine, stacks, root);
     stacks.access().onChange((stack, before, now) -> firewall.updateSoon());
+    stacks.access().closeNetworksBy(firewall::update);
     var unused = engine.listen(firewall);
     return firewall;
   }
@@ -79,13 +80,14 @@ public final class PrivateFirewall implements EngineListener, AutoCloseable {
 
   /** Renews the rules now and then, after a failure, and when the root service comes or goes. */
   public void poll() {
-    worker.execute(
-        () -> {
-          if (--pollsLeft <= 0 || wasOn != root.hasFirewall()) {
-            applied = Optional.empty();
-            updateSoon();
-          }
-        });
+    worker.execute(this::renewIfDue);
+  }
+
+  private synchronized void renewIfDue() {
+    if (--pollsLeft <= 0 || wasOn != root.hasFirewall()) {
+      applied = Optional.empty();
+      updateSoon();
+    }
   }
 
   @Override
@@ -107,7 +109,7 @@ public final class PrivateFirewall implements EngineListener, AutoCloseable {
     }
   }
 
-  private void update() {
+  private synchronized void update() {
     due.set(false);
     try {
       Map<String, StackAccess> rules = privateStacks();

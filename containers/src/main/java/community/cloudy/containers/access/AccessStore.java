@@ -41,6 +41,7 @@ public final class AccessStore {
   private final Map<String, StackAccess> stacks = new TreeMap<>();
   private final Set<String> unsaved = new TreeSet<>();
   private volatile Runnable enforce = () -> {};
+  private volatile Runnable firewall = () -> {};
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
   /**
@@ -187,6 +188,18 @@ public final class AccessStore {
   /** Sets what puts the rules into force; a restore waits for it before any data come back. */
   public void enforceBy(Runnable proxy) {
     enforce = proxy;
+  }
+
+  /** Sets what closes the networks of private stacks to other machines; it may block. */
+  public void closeNetworksBy(Runnable update) {
+    firewall = update;
+  }
+
+  /** Waits until a stack's networks are closed, if it is private. */
+  public void closeNetworks(String stack) {
+    if (get(stack).filter(StackAccess::isPrivate).isPresent()) {
+      firewall.run();
+    }
   }
 
   /** Adds what is told when a stack's rules change. */

@@ -174,6 +174,7 @@ record StackRuntime(String name, StackStore store, AppliedStacks applied, Engine
       requireConfined();
     }
     applied.sandbox(name).ifPresent(TenantSandbox::beforeStart);
+    store.access().closeNetworks(name);
     policies().starting();
   }
 

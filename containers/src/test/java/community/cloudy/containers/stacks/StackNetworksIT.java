@@ -6,6 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.access.AccessRule;
+import community.cloudy.containers.access.AccessStore;
+import community.cloudy.containers.access.StackAccess;
 import community.cloudy.containers.engine.NetworkApi;
 import community.cloudy.containers.engine.SubnetPool;
 import community.cloudy.settings.Hosts;
@@ -13,6 +16,7 @@ import community.cloudy.settings.Network;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,6 +70,22 @@ final class StackNetworksIT {
 
   private static List<String> subnets(String stack) {
     return rig.engine.networks().inspect(stack + "_default").subnets();
+  }
+
+  @Test
+  void aPrivateStacksNetworkIsClosedBeforeItsContainersStart() {
+    List<String> seen = new ArrayList<>();
+    AccessStore access = rig.stacks.access();
+    access.closeNetworksBy(
+        () ->
+            rig.engine.containers().list(Map.of()).stream()
+                .filter(it -> !subnets("diary").isEmpty())
+                .forEach(it -> seen.add(it.state().name())));
+    access.change(all -> all.put("diary", StackAccess.of(AccessRule.CLOSED)));
+
+    create("diary");
+
+    assertThat(seen).containsExactly("CREATED");
   }
 
   @Test
