@@ -277,6 +277,7 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
         .filter(
             it ->
                 it.state() == Account.State.LOCKED
+                    || it.state() == Account.State.WAITING
                     || (it.state() == Account.State.ACTIVE
                         && !people.rules().factors().of(it.login()).isEmpty()))
         .map(it -> new Visitor(it.login(), "", it.directory().names(), Instant.EPOCH, id(it)))

@@ -201,8 +201,8 @@ public interface People {
   }
 
   /**
-   * Returns the LDAP accounts that are locked or have a second factor here, with their LDAP groups.
-   * Another node knows of neither. Never blocks.
+   * Returns the LDAP accounts that are locked, wait for an admin or have a second factor here, with
+   * their LDAP groups. Another node knows of none of that. Never blocks.
    */
   default List<Visitor> restrictedAccounts() {
     return List.of();
