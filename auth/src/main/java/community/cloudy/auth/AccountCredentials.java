@@ -30,8 +30,11 @@ record AccountCredentials(
     return logins;
   }
 
-  boolean hasSecondFactor(String login) {
-    return !signIn.rules().factors().of(login).isEmpty();
+  /** Tells whether this node asks more of an account than the directory does. */
+  boolean isRestricted(Account account, AccountMarks marks) {
+    return account.state() == Account.State.LOCKED
+        || marks.has(account.login(), AccountMarks.Mark.WAITING)
+        || !signIn.rules().factors().of(account.login()).isEmpty();
   }
 
   /** Records what the directory has done to an account. */

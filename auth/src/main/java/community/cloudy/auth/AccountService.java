@@ -203,6 +203,14 @@ public final class AccountService implements AutoCloseable {
     return registry.all().sorted(Comparator.comparing(Account::login)).toList();
   }
 
+  /** Returns the LDAP accounts that are locked, wait for an admin or have a second factor. */
+  public List<Account> restricted() {
+    return list().stream()
+        .filter(it -> !it.isLocal() && it.exists())
+        .filter(it -> credentials.isRestricted(it, registry.marks()))
+        .toList();
+  }
+
   /**
    * Returns who showed a credential, with no higher role than their account has now; empty if it is
    * locked, removed or has expired. Never blocks.

@@ -79,10 +79,7 @@ final class LdapAccountSync {
 
   /** A namesake would be rid of these limits, or of a rule that refuses them. */
   private boolean isRestricted(Account account) {
-    return account.state() == Account.State.LOCKED
-        || marks.has(account.login(), Mark.WAITING)
-        || credentials.hasSecondFactor(account.login())
-        || rules.name(account);
+    return credentials.isRestricted(account, marks) || rules.name(account);
   }
 
   private Optional<Account> accountOf(LdapEntry entry) {

@@ -272,14 +272,7 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
 
   @Override
   public List<Visitor> restrictedAccounts() {
-    return people.accounts().list().stream()
-        .filter(it -> it.origin() == Account.Origin.LDAP)
-        .filter(
-            it ->
-                it.state() == Account.State.LOCKED
-                    || it.state() == Account.State.WAITING
-                    || (it.state() == Account.State.ACTIVE
-                        && !people.rules().factors().of(it.login()).isEmpty()))
+    return people.accounts().restricted().stream()
         .map(it -> new Visitor(it.login(), "", it.directory().names(), Instant.EPOCH, id(it)))
         .toList();
   }

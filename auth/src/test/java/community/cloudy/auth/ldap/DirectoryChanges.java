@@ -241,6 +241,25 @@ abstract class DirectoryChanges {
             });
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"lock", "factor", "namesake"})
+  void anAccountIsRestrictedByALimitThatTheDirectoryDoesNotKnow(String limit) throws Exception {
+    node.equip(name, PASSWORD);
+    node.nameInRules(name);
+    assertThat(node.accounts().restricted()).isEmpty();
+
+    switch (limit) {
+      case "lock" -> node.accounts().lock(name);
+      case "factor" -> node.addSecondFactor(name);
+      default -> recreateEntry();
+    }
+    node.accounts().recheck();
+
+    assertThat(node.accounts().restricted())
+        .extracting(Account::login)
+        .containsExactly(limit.equals("namesake") ? name + "-2" : name);
+  }
+
   @Test
   void anUnlockedNamesakeIsAnotherPersonAndIsNotRelinked() throws Exception {
     AccountsFixture.Held held = node.equip(name, PASSWORD);
