@@ -173,8 +173,9 @@ record StackRuntime(String name, StackStore store, AppliedStacks applied, Engine
     if (store.journal(name).trial()) {
       requireConfined();
     }
-    applied.sandbox(name).ifPresent(TenantSandbox::beforeStart);
-    store.access().closeNetworks(name);
+    applied
+        .sandbox(name)
+        .ifPresentOrElse(TenantSandbox::beforeStart, () -> store.access().closeNetworks(name));
     policies().starting();
   }
 
