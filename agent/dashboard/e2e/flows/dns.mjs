@@ -66,10 +66,8 @@ describe('the DNS server', () => {
 
     // One probe that fails, as when named reloads, must not take away what is being looked at.
     const failing = { serving: false, health: 'failing', evidence: 'silent', evidence_said: null };
-    await page.route(/modules\/bind$/, async (route) => {
-      const now = await stage.attic.get('/v1/modules/bind');
-      await route.fulfill({ json: { ...now, ...failing } });
-    });
+    const now = await stage.attic.get('/v1/modules/bind');
+    await page.route(/modules\/bind$/, (route) => route.fulfill({ json: { ...now, ...failing } }));
     await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
     await card(page, t.modules.status).getByText('silent').waitFor();
     assert.equal(await row(shown, 'note').count(), 1);

@@ -110,9 +110,8 @@ describe('the tally', () => {
     await row(card(page, t.totals), 'attic').waitFor();
     await card(page, t.lines).getByText(t.nothing).waitFor();
     // Figures take minutes to be signed and passed on; TallyIT waits for real ones.
-    await page.route(/tally\/totals(\?|$)/, async (route) =>
-      route.fulfill({ json: { ...(await (await route.fetch()).json()), nodes } }),
-    );
+    const totals = { ...(await stage.attic.get('/v1/modules/tally/totals')), nodes };
+    await page.route(/tally\/totals(\?|$)/, (route) => route.fulfill({ json: totals }));
     await page.route(/tally\/totals\/cellar/, (route) => route.fulfill({ json: { lines } }));
     await page.reload();
     await page.getByText(t.more('7')).waitFor();

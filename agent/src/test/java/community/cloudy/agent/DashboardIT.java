@@ -119,7 +119,8 @@ final class DashboardIT {
         told.add(failed.toString());
         failed.setLength(0);
       }
-      if (line.matches("# [a-z]+ [0-9]+")) {
+      // An error outside any test, as in a handler of a route, is only told in a comment.
+      if (line.matches("# ([a-z]+ [0-9]+|(Error|Warning): .*)")) {
         counts.append(line).append('\n');
       } else if (word.startsWith("not ok") || !failed.isEmpty()) {
         failed.append(line).append('\n');
