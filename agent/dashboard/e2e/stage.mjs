@@ -268,7 +268,7 @@ const APP = {
     { name: 'PASSWORD', type: 'password', label: { en: 'Password' }, min_length: 10 },
     { name: 'KEY', type: 'secret', label: { en: 'Key' }, length: 40 },
   ],
-  backup: { volumes: ['data'], before: { service: 'app', command: ['true'] } },
+  backup: { before: { service: 'app', command: ['true'] } },
 };
 const COMPOSE = {
   services: {
@@ -304,7 +304,6 @@ const BOARD = {
   multi_instance: true,
   fields: [{ name: 'HTTP_PORT', type: 'port', label: { en: 'Port' }, default: '18080' }],
   announces: [{ service: 'web', type: 'website', name: 'Pinboard', port: 'HTTP_PORT', path: '/' }],
-  backup: { volumes: [] },
 };
 const BOARD_COMPOSE = {
   services: {

@@ -13,5 +13,3 @@ fields:
   - {name: HTTP_PORT, type: port, label: {en: Port}, default: "8081"}
 announces:
   - {service: web, type: web, name: Notes, port: HTTP_PORT, path: /}
-backup:
-  volumes: [data]

@@ -84,7 +84,6 @@ async function carryRadio() {
     licence: 'MIT',
     memory: '16m',
     disk: '16m',
-    backup: { volumes: [] },
   };
   writeFileSync(join(folder, 'app.yaml'), JSON.stringify(about));
   writeFileSync(

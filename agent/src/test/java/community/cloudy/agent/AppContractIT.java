@@ -39,7 +39,6 @@ final class AppContractIT {
         - {name: TITLE, type: string, label: {en: Title}, default: Notes}
         - {name: DB_PASSWORD, type: secret, label: {en: Password}, into: env}
       announces: [{service: web, type: %1$s, name: Pad, port: HTTP_PORT, path: /cgi-bin/page}]
-      backup: {volumes: [data]}
       needs: [url, mail]
       fixed: [DB_PASSWORD]
       """;

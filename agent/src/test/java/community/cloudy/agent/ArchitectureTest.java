@@ -96,9 +96,9 @@ final class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .haveNameMatching(
-              "community.cloudy.containers.(?!engine)(?!(.*[.])?(App|Carrier"
+              "community.cloudy.containers.(?!engine)(?!(.*[.])?(Carrier"
                   + "|BackupWitness|MountSource|StackMounts"
-                  + "|ComposeLabels|HostFiles|Links|Manifest|Opened|Place|Script|StackFiles"
+                  + "|ComposeLabels|HostFiles|Links|Manifest|Opened|Place|Script"
                   + "|SystemFolders|Tools|UnnamedVolumes)([$].*)?$).*");
 
   private static ArchRule hidesItsSubpackages(String face) {

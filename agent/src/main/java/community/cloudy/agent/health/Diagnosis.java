@@ -222,7 +222,7 @@ public enum Diagnosis {
   BACKUP_PLACES_MISSING(
       State.WARNING,
       Message.of("doctor-backup-places-missing", "places", "size"),
-      Message.of("doctor-backup-places-missing-fix", "stack", "stack")),
+      Message.of("doctor-backup-places-missing-fix", "stack", "stack", "stack")),
   BACKUP_LOSS(
       State.FAILING,
       Message.of("doctor-backup-loss", "places", "backup"),

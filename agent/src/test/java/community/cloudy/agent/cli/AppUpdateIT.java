@@ -110,7 +110,6 @@ final class AppUpdateIT {
           - {name: OWNER, type: string, label: {en: Owner}, required: true}
           - {name: KEY, type: secret, label: {en: Key}}
           %s
-        backup: {volumes: [data]}
         """
             .formatted(app, version, field)
             .concat(AppMetadata.REQUIRED));

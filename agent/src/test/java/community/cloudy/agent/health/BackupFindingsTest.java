@@ -32,7 +32,7 @@ final class BackupFindingsTest {
     String problem = "";
     Optional<Instant> last = Optional.of(NIGHT);
     Optional<Schedules.Unsaved> unsaved = Optional.empty();
-    Coverage.State places = new Coverage.State(false, Set.of(), Map.of());
+    Coverage.State places = new Coverage.State(false, Set.of(), Set.of(), Map.of());
     Optional<Schedules.Loss> loss = Optional.empty();
     Optional<Instant> made = Optional.of(NIGHT);
     Optional<Message> obstacle = Optional.empty();
@@ -103,10 +103,10 @@ final class BackupFindingsTest {
         "backup-test-failed", app -> app.test = Optional.of(new OffSite.Tested(NIGHT, "it ended")));
     lacks(
         "backup-places-open",
-        app -> app.places = new Coverage.State(true, Set.of(), Map.of("/srv", 1L)));
+        app -> app.places = new Coverage.State(true, Set.of(), Set.of(), Map.of("/srv", 1L)));
     lacks(
         "backup-places-missing",
-        app -> app.places = new Coverage.State(false, Set.of(), Map.of("/srv", 1L)));
+        app -> app.places = new Coverage.State(false, Set.of(), Set.of(), Map.of("/srv", 1L)));
     lacks("backup-gone", app -> app.made = Optional.empty());
     lacks("backups-due", app -> app.last = app.made = Optional.empty());
     lacks("backup-late", app -> app.made = Optional.of(OLD));
@@ -134,11 +134,13 @@ final class BackupFindingsTest {
             said(
                 verdict(
                     "films",
-                    app -> app.places = new Coverage.State(false, Set.of("/srv/films"), Map.of())),
+                    app ->
+                        app.places =
+                            new Coverage.State(false, Set.of("/srv/films"), Set.of(), Map.of())),
                 verdict("wiki", app -> app.copied = Optional.of(NIGHT.minusSeconds(60)))))
         .containsExactly(
             "could be restored on a new box, as of 2026-03-20T03:39:00Z: films, wiki",
-            "left out of backups on purpose or as read-only: /srv/films");
+            "left out of backups on purpose: /srv/films");
   }
 
   @Test
@@ -161,7 +163,8 @@ final class BackupFindingsTest {
         verdict(
             "photos",
             change.andThen(
-                app -> app.places = new Coverage.State(true, Set.of(), Map.of("/srv", 1L))));
+                app ->
+                    app.places = new Coverage.State(true, Set.of(), Set.of(), Map.of("/srv", 1L))));
     return BackupFindings.grouped(List.of(verdict)).stream().map(it -> it.code()).toList();
   }
 
@@ -192,7 +195,7 @@ final class BackupFindingsTest {
         "backup-places-open",
         app -> {
           app.last = app.made = Optional.empty();
-          app.places = new Coverage.State(true, Set.of(), Map.of("/srv", 1L));
+          app.places = new Coverage.State(true, Set.of(), Set.of(), Map.of("/srv", 1L));
         });
   }
 
@@ -203,7 +206,7 @@ final class BackupFindingsTest {
             "photos",
             app -> {
               app.leftOut = List.of("the volume cache", "/srv", "the image shop:1");
-              app.places = new Coverage.State(false, Set.of(), Map.of("/srv", 5L << 20));
+              app.places = new Coverage.State(false, Set.of(), Set.of(), Map.of("/srv", 5L << 20));
             });
     assertThat(verdict.leftOut()).containsExactly("cache");
     assertThat(verdict.finding().seen()).containsEntry("size", "5");

@@ -196,15 +196,15 @@ public record App(
   /**
    * How its data are saved.
    *
-   * @param volumes names of compose.yaml; the others hold nothing worth keeping
+   * @param skip the volumes of compose.yaml that hold nothing worth keeping
    * @param before runs first, so that the data are whole; without it the stack stops meanwhile
    * @param after runs when the data are saved, whether that went well or not
    */
-  public record Backup(List<String> volumes, Optional<Hook> before, Optional<Hook> after) {
+  public record Backup(List<String> skip, Optional<Hook> before, Optional<Hook> after) {
     /** Copies the list. */
     public Backup {
-      volumes = List.copyOf(volumes);
-      volumes.forEach(App::checkService);
+      skip = List.copyOf(skip);
+      skip.forEach(App::checkService);
     }
   }
 

@@ -3,6 +3,7 @@ package community.cloudy.containers.apps;
 import com.google.re2j.Pattern;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
+import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.policy.YamlReader;
 import community.cloudy.gossip.discovery.store.Sha256;
@@ -141,6 +142,19 @@ public record AppFolder(Map<String, byte[]> files) {
       services.object(name).text("image").ifPresent(image -> images.put(name, image));
     }
     return images;
+  }
+
+  /** Returns the volumes of its Compose file that backups hold; none if that cannot be read. */
+  public List<String> savedVolumes() {
+    try {
+      List<String> skip = app().backup().skip();
+      return YamlReader.read(COMPOSE, text(COMPOSE)).object("volumes").fields().keySet().stream()
+          .filter(it -> !skip.contains(it))
+          .toList();
+    } catch (PolicyException e) {
+      // Whoever installs it is told.
+      return List.of();
+    }
   }
 
   /** Returns a file as text, whatever its encoding. */

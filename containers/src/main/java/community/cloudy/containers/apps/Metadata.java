@@ -34,6 +34,21 @@ final class Metadata {
       Pattern.compile("[a-z0-9][a-z0-9_-]{0,50}\\.(svg|png|jpg|webp)");
   private static final Duration LONGEST = Duration.ofMinutes(9999);
 
+  /**
+   * Installed apps keep the {@code app.yaml} that they came with, and earlier ones list the {@code
+   * volumes} to save. These are what the bundled ones left out on purpose.
+   */
+  private static final Map<String, List<String>> SKIPPED_BY_EARLIER_TEMPLATES =
+      Map.of(
+          "apt-cacher-ng", List.of("packages", "program"),
+          "immich", List.of("cache"),
+          "jellyfin", List.of("cache"),
+          "kiwix", List.of("books"),
+          "mosquitto", List.of("log"),
+          "nextcloud", List.of("cache"),
+          "paperless", List.of("cache"),
+          "registry-mirror", List.of("images"));
+
   private Metadata() {}
 
   /**
@@ -91,7 +106,7 @@ final class Metadata {
       announced(announced).ifPresent(announces::add);
     }
     App.Backup backup =
-        backup(root.section("backup"))
+        backup(root.section("backup"), id)
             .orElse(new App.Backup(List.of(), Optional.empty(), Optional.empty()));
     Optional<OpenId> openid = openid(root);
     AppContract contract = ContractReader.read(root);
@@ -177,13 +192,20 @@ final class Metadata {
         : Optional.empty();
   }
 
-  private static Optional<App.Backup> backup(Section section) {
+  private static Optional<App.Backup> backup(Section section, Optional<AppId> id) {
+    section.most("skip", App.MAX_VOLUMES);
     section.most("volumes", App.MAX_VOLUMES);
-    List<String> volumes = section.list("volumes", App::checkService);
+    List<String> skip = new ArrayList<>(section.list("skip", App::checkService));
+    if (section.has("volumes")) {
+      List<String> listed = section.list("volumes", App::checkService);
+      id.map(it -> SKIPPED_BY_EARLIER_TEMPLATES.get(it.value())).orElse(List.of()).stream()
+          .filter(it -> !listed.contains(it))
+          .forEach(skip::add);
+    }
     Optional<App.Hook> before = hook(section, "before");
     Optional<App.Hook> after = hook(section, "after");
     section.end();
-    return section.made(() -> new App.Backup(volumes, before, after));
+    return section.made(() -> new App.Backup(skip, before, after));
   }
 
   private static Optional<OpenId> openid(Section root) {

@@ -3,14 +3,12 @@ package community.cloudy.containers.backup;
 import community.cloudy.base.Message;
 import community.cloudy.containers.HostFiles;
 import community.cloudy.containers.Links;
-import community.cloudy.containers.apps.App;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Script;
 import community.cloudy.containers.data.SystemFolders;
 import community.cloudy.containers.data.Tools;
 import community.cloudy.containers.engine.Engine;
-import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.gossip.serf.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,7 +21,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -37,8 +34,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds what a stack's containers can write and its new backup lacks. It must not ask the plan,
- * whose mistakes it is there to find.
+ * Finds what a stack's containers mount and its new backup lacks. It must not ask the plan, whose
+ * mistakes it is there to find.
  *
  * <p>It takes one sample of each mount and of each file system in one, and looks it up in the
  * backup. The sample is an entry that has not changed since the backup began, so the app may write
@@ -52,8 +49,9 @@ final class BackupWitness {
   private final Engine engine;
   private final Path home;
   private final Path pipes;
-  private final Optional<App> app;
+  private final List<String> skippedByAuthor;
   private final Set<String> declined;
+  private final Set<String> included;
 
   /** A mount or a file system in one, and the real path that stands for it. */
   private record Sample(MountSource of, Path path) {}
@@ -62,14 +60,23 @@ final class BackupWitness {
    * To be made before the backup begins.
    *
    * @param home the stack's folder
+   * @param skippedByAuthor the keys of volumes
    * @param declined the excluded host paths, volumes and {@code VOLUME/sub/folder}s
+   * @param included the names of those that the owner wants saved although the author skips them
    */
-  BackupWitness(Engine engine, Path home, Path pipes, StackFiles files, Set<String> declined) {
+  BackupWitness(
+      Engine engine,
+      Path home,
+      Path pipes,
+      List<String> skippedByAuthor,
+      Set<String> declined,
+      Set<String> included) {
     this.engine = engine;
     this.home = Links.followIfSeen(home);
     this.pipes = pipes;
-    this.declined = Set.copyOf(declined);
-    app = App.among(files.content());
+    this.skippedByAuthor = skippedByAuthor;
+    this.declined = declined;
+    this.included = included;
   }
 
   /**
@@ -93,7 +100,7 @@ final class BackupWitness {
 
   private List<MountSource> lacking(Opened backup) throws IOException {
     Manifest manifest = backup.manifest();
-    StackMounts mounts = new StackMounts(engine, manifest.stack(), app);
+    StackMounts mounts = new StackMounts(engine, manifest.stack());
     Map<Manifest.Data, Path> origins = new HashMap<>();
     manifest.data().forEach(part -> origins.put(part, mounts.origin(part, home)));
     Function<Path, List<Opened.Entry>> expected =
@@ -104,7 +111,9 @@ final class BackupWitness {
                 .toList();
     // An excluded host folder covers other mounts only as a part of a saved place.
     List<Path> skipped =
-        declined.stream()
+        Stream.concat(
+                declined.stream(),
+                mounts.ownVolumes(skippedByAuthor).filter(it -> !included.contains(it)))
             .map(Path::of)
             .filter(it -> !it.isAbsolute() || !expected.apply(Links.followIfSeen(it)).isEmpty())
             .toList();
@@ -112,7 +121,7 @@ final class BackupWitness {
     List<MountSource> lacking = new ArrayList<>();
     List<MountSource> claimed = new ArrayList<>();
     // What the backup does not claim is not mounted: a container may have made a link to it.
-    for (MountSource source : mounts.writable().stream().filter(wanted).toList()) {
+    for (MountSource source : mounts.all().stream().filter(wanted).toList()) {
       if (!expected.apply(source.real()).isEmpty()) {
         claimed.add(source);
       } else if (!hasOnlyStackFiles(source.real(), manifest)) {

@@ -11,6 +11,7 @@ import community.cloudy.containers.data.DataEntry;
 import community.cloudy.containers.data.DataEntry.Status;
 import community.cloudy.containers.data.DataPlan;
 import community.cloudy.containers.data.HostWrites;
+import community.cloudy.containers.data.PathFacts;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Sizes;
 import community.cloudy.containers.engine.Engine;
@@ -39,6 +40,7 @@ public final class Coverage {
   private static final Logger LOG = LoggerFactory.getLogger(Coverage.class);
 
   private static final long MOST_ADDED_BYTES = 1L << 30;
+  private static final long MOST_READ_ONLY_BYTES = 256L << 20;
 
   /** Each is an argument of restic and a line of the manifest. */
   private static final int MOST_EXCLUDED = 128;
@@ -52,12 +54,16 @@ public final class Coverage {
    *
    * @param open whether the stack is older than this rule, and its owner has not answered yet
    * @param declined places that the owner wants in no backup
+   * @param included places that the owner wants saved, although the app's author skips them or they
+   *     are large and only read
    * @param missing bytes by place, of those that are neither declined nor in the newest backup
    */
-  public record State(boolean open, Set<String> declined, Map<String, Long> missing) {
-    /** Copies and sorts both. */
+  public record State(
+      boolean open, Set<String> declined, Set<String> included, Map<String, Long> missing) {
+    /** Copies and sorts them. Earlier releases stored no {@code included}. */
     public State {
       declined = Collections.unmodifiableSet(new TreeSet<>(declined));
+      included = included == null ? Set.of() : Collections.unmodifiableSet(new TreeSet<>(included));
       missing = Collections.unmodifiableMap(new TreeMap<>(missing));
     }
   }
@@ -70,7 +76,8 @@ public final class Coverage {
     try {
       if (!Files.exists(upgraded)) {
         for (String stack : stacks.names()) {
-          file(stack).changeOrFail(it -> new State(true, it.declined(), it.missing()));
+          file(stack)
+              .changeOrFail(it -> new State(true, it.declined(), it.included(), it.missing()));
         }
         SafeFile.write(upgraded, new byte[0], "rw-------");
       }
@@ -87,7 +94,7 @@ public final class Coverage {
     return StateFile.of(
         stacks.storage().stateFile(stack, "backup-places.json"),
         State.class,
-        new State(false, Set.of(), Map.of()));
+        new State(false, Set.of(), Set.of(), Map.of()));
   }
 
   /** Returns what is known of a stack, without asking the engine. */
@@ -100,26 +107,59 @@ public final class Coverage {
     return plan(stack, stacks.files(stack));
   }
 
-  /** Returns the same if the app's volumes are those that {@code files} list. */
+  /** Returns the same for the app that {@code files} describe. */
   public DataPlan plan(String stack, StackFiles files) {
     return stacks.dataPlan(stack).with(rules(stack, files, of(stack).open()));
   }
 
   /** Returns a plan with only the owner's exclusions, for those who have their places already. */
   public static DataPlan withExclusions(Stacks stacks, String stack, DataPlan plan) {
-    return plan.with(new BackupRules(Optional.empty(), excluded(stacks, stack), false, List.of()));
+    return plan.with(
+        new BackupRules(
+            List.of(), paths(file(stacks, stack).get().declined()), Set.of(), false, List.of()));
   }
 
-  private static Set<Path> excluded(Stacks stacks, String stack) {
-    return file(stacks, stack).get().declined().stream().map(Path::of).collect(Collectors.toSet());
+  private static Set<Path> paths(Set<String> names) {
+    return names.stream().map(Path::of).collect(Collectors.toSet());
   }
 
   private BackupRules rules(String stack, StackFiles files, boolean unanswered) {
+    State state = of(stack);
     return new BackupRules(
-        App.among(files.content()).map(it -> it.backup().volumes()),
-        excluded(stacks, stack),
+        skipped(files),
+        paths(state.declined()),
+        paths(state.included()),
         unanswered,
         nodeFolders());
+  }
+
+  static List<String> skipped(StackFiles files) {
+    return App.among(files.content()).map(it -> it.backup().skip()).orElse(List.of());
+  }
+
+  /**
+   * Returns those of a plan's places that are to be saved. What the stack only reads may be a film
+   * library, so the owner decides once it is large.
+   */
+  List<Place> wanted(String stack, DataPlan plan) {
+    Set<Path> included = paths(of(stack).included());
+    List<DataEntry> unasked =
+        plan.shown().stream()
+            .filter(it -> it.isReadOnly() && it.status() == Status.SAVED)
+            .filter(it -> Collections.disjoint(included, it.spellings()))
+            .toList();
+    List<Place> wanted = new ArrayList<>(plan.saved());
+    Sizes.ofEntries(engine, unasked)
+        .forEach(
+            (it, size) -> {
+              // Where the agent cannot look, it cannot tell a file from a folder.
+              if (size == Sizes.UNKNOWN
+                  || size > MOST_READ_ONLY_BYTES
+                  || it.facts().type() == PathFacts.Type.UNSEEN) {
+                wanted.remove(it.place());
+              }
+            });
+    return wanted;
   }
 
   private List<Path> nodeFolders() {
@@ -135,7 +175,7 @@ public final class Coverage {
   /**
    * What an update may write beyond the places that the stack's backups hold.
    *
-   * @param added those that only the new version mounts or lists, and that its backup is to hold
+   * @param added those that only the new version mounts or saves, and that its backup is to hold
    *     too
    * @param notRolledBack the names of those that its backup will lack, or that others write
    */
@@ -151,6 +191,7 @@ public final class Coverage {
     List<Place> added = new ArrayList<>(plan(stack, files).saved());
     added.removeAll(now.saved());
     Set<String> left = new TreeSet<>(of(stack).missing().keySet());
+    now.shown().stream().filter(DataEntry::isReadOnly).forEach(it -> left.remove("" + it.name()));
     now.notRolledBack().forEach(it -> left.add(it.name().toString()));
     for (DataEntry it : now.addedBy(next).stream().filter(this::mayHaveFiles).toList()) {
       boolean saved =
@@ -203,7 +244,9 @@ public final class Coverage {
   private void noteMissing(String stack, Map<String, Long> missing) {
     missing.keySet().removeAll(of(stack).declined());
     file(stack)
-        .changeIfIntact(it -> new State(it.open() && !missing.isEmpty(), it.declined(), missing));
+        .changeIfIntact(
+            it ->
+                new State(it.open() && !missing.isEmpty(), it.declined(), it.included(), missing));
   }
 
   /** Measures the places that the owner of an upgraded node is asked about, once. */
@@ -238,6 +281,7 @@ public final class Coverage {
     PlaceNames places = names(stack);
     State before = of(stack);
     Set<String> declined = new TreeSet<>(before.declined());
+    Set<String> included = new TreeSet<>(before.included());
     Map<String, Long> missing = new TreeMap<>(before.missing());
     Stream<String> all =
         Stream.concat(
@@ -253,12 +297,13 @@ public final class Coverage {
         Optional<DataEntry> entry = places.whole(path);
         if (!saved) {
           declined.add(path.toString());
+          included.remove(path.toString());
           missing.keySet().removeIf(it -> places.canonical(it).equals(path));
         } else if (entry
             .filter(it -> it.status().hasData() && !it.status().isSaved())
             .isPresent()) {
           throw unfit(entry.orElseThrow());
-        } else if (wasDeclined) {
+        } else if (include(stack, entry, included) || wasDeclined) {
           missing.putAll(
               entry.map(it -> sizes(List.of(it))).orElse(Map.of(path.toString(), Sizes.UNKNOWN)));
         }
@@ -267,10 +312,19 @@ public final class Coverage {
         throw new BackupException(
             RefusedException.Code.UNFIT, Message.of("backup-exclude-too-many", MOST_EXCLUDED));
       }
-      file(stack).changeOrFail(it -> new State(false, declined, missing));
+      file(stack).changeOrFail(it -> new State(false, declined, included, missing));
     } catch (IOException e) {
       throw Shelf.failed(Message.of("action-save-choice"), e);
     }
+  }
+
+  /** Notes the wish where it makes a difference, and tells whether the author's choice ends. */
+  private boolean include(String stack, Optional<DataEntry> entry, Set<String> included) {
+    List<String> skipped = skipped(stacks.files(stack));
+    return entry
+        .filter(it -> it.isReadOnly() || skipped.contains(it.place().key()))
+        .map(it -> included.add(it.name().toString()) && !it.isReadOnly())
+        .orElse(false);
   }
 
   /**
@@ -294,7 +348,7 @@ public final class Coverage {
   }
 
   private PlaceNames names(String stack) {
-    BackupRules all = new BackupRules(Optional.empty(), Set.of(), false, nodeFolders());
+    BackupRules all = new BackupRules(List.of(), Set.of(), Set.of(), false, nodeFolders());
     return new PlaceNames(
         engine, stack, stacks.queries().home(stack), stacks.dataPlan(stack).with(all));
   }

@@ -94,7 +94,8 @@ record DataRestore(
       Optional<Manifest> present,
       Runnable requireSpace)
       throws IOException {
-    List<Place> compared = fallback.map(it -> saved(places, it)).orElse(List.of());
+    List<Place> folders = places.stream().filter(it -> it.kind() != Place.Kind.FILE).toList();
+    List<Place> compared = fallback.map(it -> saved(folders, it)).orElse(List.of());
     Optional<Difference> found =
         compare(
             compared,

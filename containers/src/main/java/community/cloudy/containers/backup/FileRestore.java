@@ -11,6 +11,7 @@ import community.cloudy.containers.data.DataEntry;
 import community.cloudy.containers.data.Exchanges;
 import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.data.Place;
+import community.cloudy.containers.data.SharedKey;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.stacks.Stacks;
 import java.io.IOException;
@@ -34,6 +35,9 @@ record FileRestore(Engine engine, Stacks stacks, Opened backup, Spot spot, Progr
   String run(DiskFloor floor, long bytes) {
     if (spot.path().isEmpty()) {
       throw refused(Message.of("put-back-whole-volume"));
+    }
+    if (!spot.place().shared().isEmpty() && SharedKey.isFile(spot.place().volume())) {
+      throw refused(Message.of("put-back-single-file"));
     }
     // A replica's name is another node's.
     if (!stacks.keeps(stack()) || backup.manifest().kind().isReplica()) {

@@ -8,7 +8,6 @@ import community.cloudy.containers.apps.AppFailover;
 import community.cloudy.containers.backup.Parcel.Copy;
 import community.cloudy.containers.backup.Parcel.Piece;
 import community.cloudy.containers.backup.archive.ImageTar;
-import community.cloudy.containers.data.BackupRules;
 import community.cloudy.containers.data.Changes;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.engine.Engine;
@@ -111,8 +110,7 @@ final class ResticParcel implements Parcel {
     // A command that dumps what backups leave out does not keep that still.
     Optional<App> app =
         App.among(files.content())
-            .filter(
-                it -> places.stream().allMatch(BackupRules.listing(it.backup().volumes())::lists));
+            .filter(it -> places.stream().map(Place::key).noneMatch(it.backup().skip()::contains));
     Content what = Content.of(stacks, stack, BackupKind.REPLICA.reason(), files, places, false);
     Progress watched = backups.watched(progress);
     watched.report(Message.of("step-copy", stack), 0, Progress.UNKNOWN);

@@ -126,10 +126,16 @@ final class RestoreTargets {
     Optional<Place> place = plan.target(data.volume());
     if (place.isEmpty()) {
       unmounted.add(data.shared());
-    } else {
-      DataEntry entry = plan.entry(place.get()).orElseThrow();
-      all.add(new Target(data, place.get(), entry.folder(), hasFiles(entry)));
+      return;
     }
+    DataEntry entry = plan.entry(place.get()).orElseThrow();
+    boolean isFile = place.get().kind() == Place.Kind.FILE;
+    all.add(
+        new Target(
+            data,
+            place.get(),
+            isFile ? Optional.ofNullable(entry.location().getParent()) : entry.folder(),
+            (isFile && entry.facts().type() == PathFacts.Type.FILE) || hasFiles(entry)));
   }
 
   private Target volume(Manifest.Data data, Place place, Optional<DataEntry> entry)
@@ -228,6 +234,25 @@ final class RestoreTargets {
         .toList();
   }
 
+  /**
+   * Leaves alone what the stack only reads, unless it is missing or empty: others write there. On a
+   * new box, the stack that does brings it back.
+   */
+  void leaveReadOnly() {
+    all.removeIf(
+        it ->
+            plan.entry(it.place())
+                .filter(entry -> entry.isReadOnly() && (it.occupied() || isAwaitedByWriter(entry)))
+                .isPresent());
+  }
+
+  private boolean isAwaitedByWriter(DataEntry entry) {
+    return stacks.names().stream()
+        .filter(it -> stacks.queries().isReadable(it) && stacks.storage().awaitsData(it))
+        .flatMap(it -> new DeclaredMounts(stacks.storage().lastRun(it)).writable().stream())
+        .anyMatch(entry.location()::startsWith);
+  }
+
   /** Has places count as occupied only if something else writes there too. */
   void claimUnshared() {
 
@@ -247,7 +272,7 @@ final class RestoreTargets {
   /** Returns the folder of a place, or else its volume's name. */
   String label(Place place) {
     return all.stream()
-        .filter(it -> it.place().equals(place))
+        .filter(it -> it.place().equals(place) && place.kind() != Place.Kind.FILE)
         .flatMap(it -> it.folder().stream())
         .findFirst()
         .map(Path::toString)

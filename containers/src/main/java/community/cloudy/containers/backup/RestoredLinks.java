@@ -19,15 +19,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The links that a backup has in the stack's folder, as far as the restored model mounts them. */
 record RestoredLinks(Path home, Yaml.Fields run, Exceptions granted, LinkedFolders saved) {
   /** Returns where each mount is to lead on this box. */
   private Map<Path, Path> targets() {
     Map<Path, Path> targets = new TreeMap<>();
-    for (Path mount : new DeclaredMounts(run).folders()) {
-      saved.target(home, mount).ifPresent(it -> targets.put(mount, it));
-    }
+    DeclaredMounts model = new DeclaredMounts(run);
+    Stream.concat(model.folders().stream(), model.secretFiles().stream())
+        .forEach(mount -> saved.target(home, mount).ifPresent(it -> targets.put(mount, it)));
     return targets;
   }
 

@@ -298,6 +298,9 @@ final class Restoring {
           archive.manifest().data().stream()
               .filter(it -> !trial || it.shared().isEmpty())
               .toList());
+      if (!archive.manifest().kind().isReplica()) {
+        found.leaveReadOnly();
+      }
       return found;
     } catch (IOException e) {
       throw failed(e);

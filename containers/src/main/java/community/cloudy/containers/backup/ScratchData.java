@@ -7,6 +7,7 @@ import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.HostWrites;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.ScratchPlaces;
+import community.cloudy.containers.data.SharedKey;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.stacks.StackFiles;
 import java.io.IOException;
@@ -54,6 +55,9 @@ record ScratchData(Engine engine, Opened backup, Path home) {
       try (Carrier carrier = Carrier.at(engine, List.of(target.place()), pipes, backup.tools())) {
         Opened.Data data = backup.data(target.data());
         carrier.lay(0, data.filling(), data.root());
+      }
+      if (SharedKey.isFile(target.data().volume())) {
+        HostWrites.replaceByItsFile(engine, target.folder().orElseThrow());
       }
     }
   }

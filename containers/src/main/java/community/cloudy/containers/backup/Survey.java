@@ -32,7 +32,7 @@ record Survey(
       BiFunction<List<Place>, Counting, SavedStack> save) {
     stacks.storage().requireVolumes(stack);
     DataPlan plan = coverage.plan(stack, files);
-    List<Place> wanted = plan.saved();
+    List<Place> wanted = coverage.wanted(stack, plan);
     Counting counting = new Counting(wanted, plan.excludedIn(wanted));
     List<Place> places = wanted.stream().filter(it -> fits(stack, plan, it, counting)).toList();
     if (BackupKind.of(reason).undoesUpdate()) {
@@ -46,8 +46,9 @@ record Survey(
             engine,
             stacks.queries().home(stack),
             stacks.work(),
-            files,
-            coverage.of(stack).declined());
+            Coverage.skipped(files),
+            coverage.of(stack).declined(),
+            coverage.of(stack).included());
     SavedStack saved = save.apply(places, counting);
     Map<Place, Census> census = counting.counted();
     census.keySet().retainAll(places);
@@ -61,7 +62,7 @@ record Survey(
   /** Otherwise a rollback would start the old version on data that the new one has migrated. */
   private void requireAll(String stack, DataPlan plan, List<Place> fitting) {
     for (Place place : plan.saved()) {
-      if (!fitting.contains(place)) {
+      if (!fitting.contains(place) && !plan.entry(place).orElseThrow().isReadOnly()) {
         throw new BackupException(
             RefusedException.Code.FULL,
             Message.of(
@@ -73,7 +74,8 @@ record Survey(
   /** Returns about how many bytes a stack's data have grown since its last good backup. */
   long growth(String stack) {
     DataPlan plan = coverage.plan(stack);
-    Counting counting = new Counting(plan.saved(), plan.excludedIn(plan.saved()));
+    List<Place> wanted = coverage.wanted(stack, plan);
+    Counting counting = new Counting(wanted, plan.excludedIn(wanted));
     Map<Place, Census> census = census(stack, counting);
     census.keySet().removeIf(it -> !fits(stack, plan, it, counting));
     return Baseline.bytes(census.values())

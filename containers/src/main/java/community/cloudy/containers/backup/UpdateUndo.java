@@ -68,7 +68,7 @@ final class UpdateUndo implements UpdateBackups {
 
   @Override
   public String saveFailedUpdate(String stack, String before, Progress progress) {
-    // The rollback replaces the volumes that the old version lists; the new one may list others.
+    // The rollback replaces the volumes that the old version saves; the new one may skip others.
     DataPlan plan = backups.coverage().plan(stack, stacks.appliedFiles(stack));
     List<Place> replaced = new ArrayList<>(plan.savedAndOwn());
     // One may have been excluded since that backup.

@@ -179,8 +179,8 @@ public final class HostFolders {
       return folder.resolve(name).toString();
     }
     notes.add(
-        "%s is not on this node: its files are in the stack's folder, in %s. Allow bind:%s to have them there."
-            .formatted(path, folder.relativize(own), path));
+        "%s is not on this node: its files are in the stack's folder, in %s. To use %s, move them there, and allow bind:%s."
+            .formatted(path, folder.relativize(own), path, path));
     return own.toString();
   }
 

@@ -281,7 +281,7 @@ public final class Carrier implements AutoCloseable {
    * @param root the folder among them that is to be the place's
    */
   public void lay(int index, Filling filling, String root) throws IOException {
-    Exchange exchange = new Exchange(this, index);
+    Exchange exchange = new Exchange(this, index, places().get(index));
     exchange.prepare(filling);
     String time = run("stat", "--format=%y", within(index, Exchange.FOLDER + "/after/" + root));
     exchange.change(root);
@@ -369,7 +369,8 @@ public final class Carrier implements AutoCloseable {
     return result.stdout();
   }
 
-  String within(int index, String path) {
+  /** Returns where it sees a path of a place. */
+  public String within(int index, String path) {
     return path(index) + "/" + path;
   }
 

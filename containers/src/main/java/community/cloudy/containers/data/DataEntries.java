@@ -95,6 +95,7 @@ final class DataEntries {
         add(mount.source(), mount.readOnly());
       }
     }
+    model.secretFiles().forEach(it -> add(it.toString(), true));
   }
 
   private void readMount(String service, Mount mount) {
@@ -169,19 +170,17 @@ final class DataEntries {
     }
     Path source = volume.map(it -> Path.of(it.source())).orElse(path);
     Path location = followed ? seen.real() : path;
-    boolean writable = mounted.getOrDefault(source, false);
-    Status status = followed ? status(name, seen) : Status.UNSAFE_LINK;
+    Place.Kind kind = seen.type() == PathFacts.Type.FILE ? Place.Kind.FILE : Place.Kind.FOLDER;
     return Optional.of(
         new DataEntry(
-            volume.orElseGet(() -> SharedKey.of(Place.folder("", name.toString()))),
+            volume.orElseGet(() -> SharedKey.of(new Place(kind, "", name.toString()))),
             owner,
             name,
             location,
             setOf(source, path, location),
             volume.map(it -> existing.containsKey(it.source())).orElse(true),
-            writable,
-            // Replicas and older backups hold a volume even if it is read-only.
-            writable || (!followed && volume.isPresent()) ? status : Status.READ_ONLY,
+            mounted.getOrDefault(source, false),
+            followed ? status(name, seen) : Status.UNSAFE_LINK,
             seen));
   }
 
@@ -229,9 +228,8 @@ final class DataEntries {
       return Status.NO_DATA;
     }
     return switch (seen.type()) {
-      case FOLDER, UNSEEN -> Status.SAVED;
+      case FOLDER, FILE, UNSEEN -> Status.SAVED;
       case BACKUPS -> Status.HOLDS_NODE;
-      case FILE -> Status.SINGLE_FILE;
       case SPECIAL -> Status.NO_DATA;
       case ABSENT -> Status.ABSENT;
     };

@@ -44,15 +44,13 @@ public record DataEntry(
     /** It is saved with a folder around it. */
     INSIDE_SAVED,
     EXCLUDED,
-    /** The app's author has not listed it. */
-    UNLISTED,
-    READ_ONLY,
+    /** The app's author has excluded it. */
+    SKIPPED,
     /** It is the system's, a socket, or in memory. */
     NO_DATA,
     ABSENT,
     /** The owner of an upgraded node has not said yet whether it is to be saved. */
     UNANSWERED,
-    SINGLE_FILE,
     /** It holds backups or the node itself, which a restore must not exchange. */
     HOLDS_NODE,
     /** It is behind a link that a container may have made, or that no grant covers. */
@@ -64,7 +62,7 @@ public record DataEntry(
 
     /** Tells whether the app may have data there, so that the owner can include or exclude it. */
     public boolean hasData() {
-      return this != UNLISTED && this != READ_ONLY && this != NO_DATA && this != ABSENT;
+      return this != SKIPPED && this != NO_DATA && this != ABSENT;
     }
   }
 
@@ -73,11 +71,16 @@ public record DataEntry(
     return owner != Owner.STACK;
   }
 
+  /** Tells whether it is a host path that the stack only reads, and so cannot have changed. */
+  public boolean isReadOnly() {
+    return !writable && name.isAbsolute();
+  }
+
   /** Tells whether a helper container can and may mount its {@link #place}. */
   public boolean isReadable() {
     return exists
         && status != Status.UNSAFE_LINK
-        && (writable || !name.isAbsolute())
+        && (!isReadOnly() || status.isSaved())
         && (folder().isEmpty() || facts.type() != PathFacts.Type.ABSENT);
   }
 
@@ -115,7 +118,10 @@ public record DataEntry(
   Stream<Place> aliases() {
     return Stream.concat(
         Stream.of(place, SharedKey.of(place)),
-        folder().map(it -> SharedKey.of(Place.folder("", it.toString()))).stream());
+        folder().stream()
+            .map(Path::toString)
+            .flatMap(it -> Stream.of(Place.folder("", it), Place.file("", it)))
+            .map(SharedKey::of));
   }
 
   /**
@@ -123,7 +129,7 @@ public record DataEntry(
    */
   boolean contains(DataEntry other) {
     return place.kind() == Place.Kind.FOLDER
-        && other.place.kind() == Place.Kind.FOLDER
+        && other.place.kind() != Place.Kind.VOLUME
         && other.name.startsWith(name)
         && other.location.startsWith(location);
   }

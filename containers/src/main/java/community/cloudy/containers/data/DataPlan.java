@@ -2,7 +2,6 @@ package community.cloudy.containers.data;
 
 import community.cloudy.containers.data.DataEntry.Owner;
 import community.cloudy.containers.data.DataEntry.Status;
-import community.cloudy.containers.policy.HostPaths;
 import community.cloudy.containers.policy.Yaml;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,18 +42,20 @@ public record DataPlan(
   }
 
   private static Status status(DataEntry entry, BackupRules rules, List<DataEntry> earlier) {
+    // A folder that is only read may be left out, and no restore replaces it.
     Optional<DataEntry> outer =
         earlier.stream()
+            .filter(it -> it.writable() || !entry.writable())
             .filter(it -> it.status() == Status.SAVED && it.contains(entry))
             .findFirst();
     if (entry.status() == Status.UNSAFE_LINK || entry.isHome()) {
       return entry.status();
-    } else if (entry.status() == Status.READ_ONLY) {
-      return outer.isPresent() ? Status.INSIDE_SAVED : Status.READ_ONLY;
-    } else if (entry.owner() != Owner.OTHERS && !rules.lists(entry.place())) {
-      return Status.UNLISTED;
     } else if (!Collections.disjoint(rules.excluded(), entry.spellings())) {
       return Status.EXCLUDED;
+    } else if (entry.owner() != Owner.OTHERS
+        && rules.skipped().contains(entry.place().key())
+        && Collections.disjoint(rules.included(), entry.spellings())) {
+      return Status.SKIPPED;
     } else if (!entry.status().hasData()) {
       return entry.status();
     } else if (outer.isPresent()) {
@@ -93,14 +94,12 @@ public record DataPlan(
 
   /** Each box has its own, such as {@code /etc/localtime}. */
   private static boolean isSystemInput(DataEntry it) {
-    return it.owner() == Owner.OTHERS
-        && it.status() == Status.READ_ONLY
-        && (HostPaths.isPublic(it.name()) || SystemFolders.holdsNoData(it.name()));
+    return it.owner() == Owner.OTHERS && it.isReadOnly() && it.status() == Status.NO_DATA;
   }
 
   /** Tells whether a change of the stack could change any data. */
   public boolean hasData() {
-    return present().anyMatch(it -> it.status() != Status.READ_ONLY);
+    return present().anyMatch(it -> !it.isReadOnly());
   }
 
   /** Returns what a backup holds. */
@@ -117,7 +116,7 @@ public record DataPlan(
   public List<DataEntry> leftOutOf(Collection<Place> saved) {
     List<DataEntry> held = saved.stream().flatMap(it -> entry(it).stream()).toList();
     return shown().stream()
-        .filter(it -> !held.contains(it))
+        .filter(it -> !held.contains(it) && it.status() != Status.NO_DATA)
         .filter(
             it ->
                 it.status() == Status.UNSAFE_LINK
@@ -150,17 +149,20 @@ public record DataPlan(
   public List<DataEntry> addedBy(DataPlan next) {
     return next.entries.stream()
         .filter(it -> it.isShared() && it.status().hasData() && it.status() != Status.INSIDE_SAVED)
+        .filter(it -> !it.isReadOnly())
         .filter(
             it ->
                 present()
-                    .filter(now -> now.status() != Status.READ_ONLY)
+                    .filter(now -> !now.isReadOnly())
                     .noneMatch(now -> now.location().equals(it.location()) || now.contains(it)))
         .toList();
   }
 
   /** Tells whether a backup holds a part of another plan's entry. */
   public boolean savesPartOf(DataEntry other) {
-    return present().anyMatch(it -> it.status() == Status.SAVED && it.overlaps(other.location()));
+    return present()
+        .anyMatch(
+            it -> it.status() == Status.SAVED && !it.isReadOnly() && it.overlaps(other.location()));
   }
 
   /** Returns what a failover replica holds, whatever backups leave out. */
@@ -245,15 +247,15 @@ public record DataPlan(
   }
 
   /**
-   * Returns where the data go that a backup has under a key; nowhere if the stack may not write
-   * there.
+   * Returns where the data go that a backup has under a key; nowhere if the stack does not mount
+   * that. Any stack may read some of the system's files, so these are never a target.
    */
   public Optional<Place> target(String key) {
     return entries.stream()
         .filter(
             it ->
                 it.status() != Status.UNSAFE_LINK
-                    && (it.writable() || it.place().kind() == Place.Kind.VOLUME))
+                    && (it.status() != Status.NO_DATA || it.place().kind() == Place.Kind.VOLUME))
         .flatMap(DataEntry::aliases)
         .filter(it -> it.key().equals(key))
         .findFirst();
@@ -316,6 +318,7 @@ public record DataPlan(
   public List<DataEntry> notRolledBack() {
     return shown().stream()
         .filter(it -> it.status().hasData() && it.status() != Status.INSIDE_SAVED)
+        .filter(it -> !it.isReadOnly())
         .filter(it -> it.status() != Status.SAVED || (isKeptByRestore(it) && hasOtherWriters(it)))
         .toList();
   }

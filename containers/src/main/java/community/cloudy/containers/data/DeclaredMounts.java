@@ -83,7 +83,15 @@ public record DeclaredMounts(Yaml.Fields run) {
     return mounts.flatMap(it -> folder(it).stream()).collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Returns those that a container may write. */
+  /** Returns the files of its secrets, which Compose mounts. */
+  public List<Path> secretFiles() {
+    Yaml.Fields secrets = run.object("secrets");
+    return secrets.fields().keySet().stream()
+        .flatMap(it -> secrets.object(it).text("file").flatMap(DeclaredMounts::absolute).stream())
+        .toList();
+  }
+
+  /** Returns the folders that a container may write. */
   public Set<Path> writable() {
     return folders(all().stream().filter(it -> !it.readOnly()));
   }

@@ -1,6 +1,8 @@
 package community.cloudy.containers.data;
 
+import community.cloudy.containers.Links;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -19,16 +21,39 @@ final class Exchange {
 
   private final Carrier carrier;
   private final int place;
+  private final Place exchanged;
 
-  Exchange(Carrier carrier, int place) {
+  /** The carrier has, at {@code place}, what {@link #mounted} returns for {@code exchanged}. */
+  Exchange(Carrier carrier, int place, Place exchanged) {
     this.carrier = carrier;
     this.place = place;
+    this.exchanged = exchanged;
+  }
+
+  /** A file may be missing, and the work folder lies beside it: so its folder is mounted. */
+  static Place mounted(Place place) {
+    return isFile(place)
+        ? Place.folder(place.key(), real(place).resolveSibling(".").normalize().toString())
+        : place;
+  }
+
+  private static boolean isFile(Place place) {
+    return place.kind() == Place.Kind.FILE;
+  }
+
+  private static Path real(Place file) {
+    return Links.followIfSeen(Path.of(file.source()));
+  }
+
+  /** Returns the folder that has {@link #FOLDER}. Several files may be in one folder. */
+  private String holder() {
+    return carrier.within(place, isFile(exchanged) ? ".cloudy-" + exchanged.key() + "/" : "");
   }
 
   /** Lays data beside what is there, which stays as it is. */
   void prepare(Filling filling) throws IOException {
     run("prepare");
-    filling.into(carrier, carrier.within(place, FOLDER + "/after"));
+    filling.into(carrier, holder() + FOLDER + "/after");
   }
 
   /**
@@ -78,19 +103,26 @@ final class Exchange {
   }
 
   private void run(String step, String... arguments) throws IOException {
-    List<String> given = new ArrayList<>(List.of(carrier.within(place, "")));
-    given.addAll(List.of(arguments));
-    carrier.runOn(given, Script.EXCHANGE.argv(step));
+    String[] script =
+        isFile(exchanged)
+            ? Script.EXCHANGE_FILE.argv(
+                step, carrier.within(place, "" + real(exchanged).getFileName()), holder())
+            : Script.EXCHANGE.argv(step, holder());
+    carrier.runOn(List.of(arguments), script);
   }
 
   /**
    * Deletes what was there before, and all that was prepared, in the places of a carrier: there is
    * no way back after that.
    */
-  static void confirm(Carrier carrier) throws IOException {
+  static void confirm(Carrier carrier, List<Place> places) throws IOException {
     List<String> folders = new ArrayList<>();
-    for (int i = 0; i < carrier.places().size(); i++) {
-      folders.add(carrier.within(i, ""));
+    for (int i = 0; i < places.size(); i++) {
+      if (isFile(places.get(i))) {
+        new Exchange(carrier, i, places.get(i)).run("confirm");
+      } else {
+        folders.add(carrier.within(i, ""));
+      }
     }
     carrier.runOn(folders, Script.EXCHANGE.argv("confirm"));
   }

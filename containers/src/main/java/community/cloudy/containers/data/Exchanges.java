@@ -118,7 +118,7 @@ public final class Exchanges {
         engine.volumes().create(place.source(), labels);
       }
       exchanges.carrier =
-          Carrier.at(engine, places, pipes, withMounted(engine, stack, places, tools));
+          Carrier.at(engine, exchanges.mounted(), pipes, withMounted(engine, stack, places, tools));
       return exchanges;
     } catch (RuntimeException e) {
       exchanges.undo();
@@ -184,17 +184,17 @@ public final class Exchanges {
 
   /** Measures a place, and the paths in {@code lists}, a folder of the helper container. */
   public Space space(int index, Optional<String> lists) throws IOException {
-    return new Exchange(carrier(), index).space(lists);
+    return exchange(index).space(lists);
   }
 
   /** Deletes these paths, once {@link #limit} has recorded that. */
   public void discard(int index, String lists) throws IOException {
-    new Exchange(carrier(), index).discard(lists);
+    exchange(index).discard(lists);
   }
 
   /** Lays new data beside what is in a place. */
   public void prepare(int index, Filling filling) throws IOException {
-    new Exchange(carrier(), index).prepare(filling);
+    exchange(index).prepare(filling);
   }
 
   /**
@@ -204,9 +204,9 @@ public final class Exchanges {
    */
   public void change(int index, String root, Optional<String> lists) throws IOException {
     if (lists.isPresent()) {
-      new Exchange(carrier(), index).merge(root, lists.get());
+      exchange(index).merge(root, lists.get());
     } else {
-      new Exchange(carrier(), index).change(root);
+      exchange(index).change(root);
     }
   }
 
@@ -218,7 +218,7 @@ public final class Exchanges {
    * @return its name, which is another if its own is taken; empty if a link or file is in its way
    */
   public Optional<byte[]> add(int index, String root, byte[] path) throws IOException {
-    return new Exchange(carrier(), index).add(root, path);
+    return exchange(index).add(root, path);
   }
 
   /** Puts everything back as it was. Nothing of the stack may run. */
@@ -239,7 +239,7 @@ public final class Exchanges {
           undo(i, restored.contains(note.places().get(i)));
         }
       }
-      Exchange.confirm(carrier());
+      Exchange.confirm(carrier(), note.places());
     } catch (IOException e) {
       throw failed(Message.of("action-put-back-data", note.stack()), e);
     } finally {
@@ -251,7 +251,7 @@ public final class Exchanges {
 
   private void undo(int index, boolean mayFail) throws IOException {
     try {
-      new Exchange(carrier(), index).undo();
+      exchange(index).undo();
     } catch (IOException e) {
       if (!mayFail) {
         throw e;
@@ -264,7 +264,7 @@ public final class Exchanges {
     note = note.confirm();
     write();
     try {
-      Exchange.confirm(carrier());
+      Exchange.confirm(carrier(), note.places());
     } catch (IOException e) {
       throw failed(Message.of("action-clean-after-restore", note.stack()), e);
     } finally {
@@ -282,10 +282,18 @@ public final class Exchanges {
     }
   }
 
+  private Exchange exchange(int index) {
+    return new Exchange(carrier(), index, note.places().get(index));
+  }
+
+  private List<Place> mounted() {
+    return note.places().stream().map(Exchange::mounted).toList();
+  }
+
   private Carrier carrier() {
     Carrier now = carrier;
     if (now == null) {
-      now = Carrier.at(engine, note.places());
+      now = Carrier.at(engine, mounted());
       carrier = now;
     }
     return now;

@@ -47,6 +47,16 @@ public final class HostWrites {
     }
   }
 
+  /** Puts the only file of a folder in that folder's place. */
+  public static void replaceByItsFile(Engine engine, Path folder) throws IOException {
+    Place around = Place.folder("", folder.resolve("..").normalize().toString());
+    try (Carrier carrier = Carrier.at(engine, List.of(around))) {
+      String path = carrier.within(0, "" + folder.getFileName());
+      carrier.run("mv", path, path + ".folder");
+      carrier.run("find", path + ".folder", "-type", "f", "-exec", "mv", "{}", path, ";");
+    }
+  }
+
   /** Copies files from one folder into another, with their owners and modes. */
   public static void copy(Engine engine, Path from, Collection<String> files, Path to)
       throws IOException {

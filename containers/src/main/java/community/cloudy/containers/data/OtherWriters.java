@@ -126,6 +126,9 @@ public record OtherWriters(
         return true;
       }
     }
+    if (entry.place().kind() == Place.Kind.FILE) {
+      return false;
+    }
     try (Carrier carrier =
         Carrier.at(engine, List.of(Place.folder("", entry.location().toString())))) {
       return !carrier.foldersWith(0, SYNCTHING_MARKER).isEmpty();

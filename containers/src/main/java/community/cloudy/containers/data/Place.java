@@ -21,8 +21,10 @@ public record Place(Kind kind, String key, String source) {
   public enum Kind {
     /** A volume, which the engine keeps. */
     VOLUME,
-    /** A folder or file of the node. */
-    FOLDER
+    /** A folder of the node. */
+    FOLDER,
+    /** A file of the node. Helper containers see it, and backups have it, alone in a folder. */
+    FILE
   }
 
   /** Returns a volume. */
@@ -30,15 +32,20 @@ public record Place(Kind kind, String key, String source) {
     return new Place(Kind.VOLUME, key, name);
   }
 
-  /** Returns a folder or file of the node. */
+  /** Returns a folder of the node. */
   public static Place folder(String key, String path) {
     return new Place(Kind.FOLDER, key, path);
+  }
+
+  /** Returns a file of the node. */
+  public static Place file(String key, String path) {
+    return new Place(Kind.FILE, key, path);
   }
 
   /** Returns a volume's name where somebody chose it, and not Compose or the engine. */
   public Optional<String> chosenName(String stack) {
     boolean made = source.equals(stack + "_" + key) || UnnamedVolumes.isNameless(source);
-    return kind == Kind.FOLDER || made ? Optional.empty() : Optional.of(source);
+    return kind != Kind.VOLUME || made ? Optional.empty() : Optional.of(source);
   }
 
   /** Returns the path or volume name in a text of {@link #toString}, which manifests store. */
@@ -48,7 +55,8 @@ public record Place(Kind kind, String key, String source) {
 
   Mount at(String target, boolean readOnly) {
     Mount.Kind mounted = kind == Kind.VOLUME ? Mount.Kind.VOLUME : Mount.Kind.BIND;
-    return new Mount(mounted, source, target, readOnly, Map.of());
+    String name = kind == Kind.FILE ? source.substring(source.lastIndexOf('/')) : "";
+    return new Mount(mounted, source, target + name, readOnly, Map.of());
   }
 
   /** Returns it as a person would call it. */

@@ -73,7 +73,7 @@ public final class Sizes {
       List<Place> there =
           places.stream()
               .filter(
-                  place -> place.kind() == Place.Kind.FOLDER || volumes.contains(place.source()))
+                  place -> place.kind() != Place.Kind.VOLUME || volumes.contains(place.source()))
               .toList();
       if (there.isEmpty()) {
         return Optional.empty();

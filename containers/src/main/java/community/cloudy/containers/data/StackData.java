@@ -32,10 +32,7 @@ public record StackData(List<Place> own, List<Place> others) {
   public static StackData of(DataPlan plan) {
     Map<Boolean, List<Place>> theirs =
         plan.shown().stream()
-            .filter(
-                it ->
-                    it.owner() != DataEntry.Owner.OTHERS
-                        || it.status() != DataEntry.Status.READ_ONLY)
+            .filter(it -> it.owner() != DataEntry.Owner.OTHERS || !it.isReadOnly())
             .collect(
                 Collectors.partitioningBy(
                     it -> it.owner() == DataEntry.Owner.OTHERS,

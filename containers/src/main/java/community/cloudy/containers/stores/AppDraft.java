@@ -30,7 +30,6 @@ final class AppDraft {
   private final Map<String, Object> app = new LinkedHashMap<>();
   private final List<Object> fields = new ArrayList<>();
   private final List<Object> announces = new ArrayList<>();
-  private final Set<String> saved = new HashSet<>();
   private final Map<String, Object> services = new LinkedHashMap<>();
   private final Map<String, Object> volumes = new TreeMap<>();
   private final Map<String, String> places = new HashMap<>();
@@ -231,7 +230,6 @@ final class AppDraft {
               + AppFolder.hash(path.getBytes(StandardCharsets.UTF_8)).substring(0, 8);
     }
     volumes.put(name, Map.of());
-    saved.add(name);
     return name;
   }
 
@@ -322,7 +320,7 @@ final class AppDraft {
     }
     app.put("fields", fields);
     app.put("announces", announces);
-    app.put("backup", Map.of("volumes", saved.stream().sorted().toList()));
+    app.put("backup", Map.of("skip", List.of()));
     Map<String, Object> compose = new LinkedHashMap<>();
     compose.put("services", services);
     if (!volumes.isEmpty()) {

@@ -36,7 +36,7 @@ final class MetadataTest {
     assertThat(app.fields().get(9).file()).isTrue();
     assertThat(app.fields().get(10).file()).isFalse();
     assertThat(app.announces().get(0).path()).isEqualTo(Optional.of("/"));
-    assertThat(app.backup().volumes()).containsExactly("data");
+    assertThat(app.backup().skip()).containsExactly("cache");
     assertThat(app.backup().before().orElseThrow().command()).containsExactly("save", "--all");
   }
 

@@ -39,7 +39,7 @@ final class SampleApp {
       announces:
         - {service: app, type: notes, name: "${TITLE}", port: HTTP_PORT, path: /}
       backup:
-        volumes: [data]
+        skip: [cache]
         before: {service: app, command: [save, --all]}
       openid: {issuer: ISSUER, client: CLIENT, secret: CLIENT_SECRET, url: URL, host: ISSUER_HOST}
       """;

@@ -152,9 +152,9 @@ final class ShippedAppsTest {
 
   @ParameterizedTest
   @MethodSource("ids")
-  void savesVolumesThatExist(AppId id) {
+  void skipsVolumesThatExist(AppId id) {
     JsonNode volumes = compose(id).get("volumes");
-    for (String volume : APPS.get(id).app().backup().volumes()) {
+    for (String volume : APPS.get(id).app().backup().skip()) {
       assertThat(volumes.has(volume)).as(volume).isTrue();
     }
   }
@@ -179,7 +179,8 @@ final class ShippedAppsTest {
     assertThat(VersionOrder.isOlder(old.app().version(), today.app().version())).isTrue();
     assertThat(old.app().fields())
         .allSatisfy(field -> assertThat(field.among(updated)).isEqualTo(field.among(files)));
-    assertThat(today.app().backup().volumes()).containsAll(old.app().backup().volumes());
+    assertThat(today.savedVolumes()).containsAll(old.savedVolumes());
+    assertThat(old.app().backup().skip()).containsExactlyElementsOf(today.app().backup().skip());
     assertThat(AppChanges.steps(old.app().version(), Optional.empty(), today.app()))
         .isEqualTo(
             today.app().contract().upgrades().stream()

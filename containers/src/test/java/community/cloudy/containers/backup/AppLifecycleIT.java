@@ -94,7 +94,7 @@ final class AppLifecycleIT {
 
     assertAllIsWell(first, id);
     assertThat(announced(first, id)).isEqualTo(announcedOf(folder, id));
-    for (String volume : folder.app().backup().volumes()) {
+    for (String volume : folder.savedVolumes()) {
       assertThat(first.content(id + "_" + volume)).contains("seed");
     }
     first.stacks().remove(id, false, Progress.NONE);
@@ -108,7 +108,7 @@ final class AppLifecycleIT {
     Map<String, String> values = Map.of("ADMIN_PASSWORD", "long enough $");
     first.stacks().create(id, files(folder, values), "anna", Progress.NONE);
     assertAllIsWell(first, id);
-    List<String> volumes = folder.app().backup().volumes();
+    List<String> volumes = folder.savedVolumes();
     Map<String, String> before = new TreeMap<>();
     for (String volume : volumes) {
       before.put(volume, first.content(id + "_" + volume));

@@ -142,33 +142,25 @@ final class BackupWitnessIT {
 
   @Test
   void whatIsKnowinglyLeftOutIsNotNamed() {
-    String app =
-        """
-        {id: shop, version: "1", title: {en: S}, tagline: {en: S}, description: {en: S},
-         category: documents, licence: MIT, memory: 16m, disk: 1m, backup: {volumes: [db, in]}}
-        """;
-    StackFiles files = node.stacks().files(NAME).with("data/old", "text").with("app.yaml", app);
+    StackFiles files = node.stacks().files(NAME).with("data/old", "text");
     Content what = new Content(NAME, "asked", StackFiles.COMPOSE, files, List.of(), false);
     Set<String> declined =
-        Set.of(
-            "shop_db/cache", "shop_in", photos.toString(), data.resolveSibling("link").toString());
-    BackupWitness witness =
-        new BackupWitness(node.engine(), data.getParent(), node.stacks().work(), files, declined);
+        Set.of("shop_db/cache", photos.toString(), data.resolveSibling("link").toString());
+    BackupWitness witness = witness(List.of("in", "app.anonymous"), declined);
     String id = node.backups().write(what, new Quiesce.Stop(false), Progress.NONE).id();
 
     assertThat(witness.unsaved(() -> node.backups().open(id))).containsOnlyKeys("shop_db");
   }
 
+  private BackupWitness witness(List<String> skipped, Set<String> declined) {
+    return new BackupWitness(
+        node.engine(), data.getParent(), node.stacks().work(), skipped, declined, Set.of());
+  }
+
   @Test
   void excludingAFolderAroundAMountDoesNotHideTheMount() {
     Content what = new Content(NAME, "asked", "", StackFiles.NONE, List.of(), false);
-    BackupWitness witness =
-        new BackupWitness(
-            node.engine(),
-            data.getParent(),
-            node.stacks().work(),
-            StackFiles.NONE,
-            Set.of(temp.toString()));
+    BackupWitness witness = witness(List.of(), Set.of(temp.toString()));
     String id = node.backups().write(what, new Quiesce.Stop(false), Progress.NONE).id();
 
     assertThat(witness.unsaved(() -> node.backups().open(id))).containsKey(photos.toString());

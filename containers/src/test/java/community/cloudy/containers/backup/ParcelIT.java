@@ -291,7 +291,7 @@ final class ParcelIT {
     String app =
         """
         {id: wiki, version: "1", title: {en: W}, tagline: {en: W}, description: {en: W}, category: documents,
-         licence: MIT, memory: 16m, disk: 1m, backup: {volumes: [data], before: {service: app, command: ["true"]}}}
+         licence: MIT, memory: 16m, disk: 1m, backup: {skip: [db], before: {service: app, command: ["true"]}}}
         """;
     create(StackFiles.of(compose).with("app.yaml", app));
     String backup = node.backups().create("wiki", "asked", Progress.NONE).id();

@@ -378,16 +378,17 @@ final class PinnedImagesIT {
   }
 
   @Test
-  void aVolumeThatOnlyTheNewTemplateListsIsPutBackToo() throws Exception {
+  void aVolumeThatOnlyTheNewTemplateSavesIsPutBackToo() throws Exception {
     release("unlisted", "one");
     release("listed", "bad");
     String app =
         """
         {id: app, version: "1", title: {en: A}, tagline: {en: A}, description: {en: A},
-         category: documents, licence: MIT, memory: 16m, disk: 1m, backup: {volumes: [%s]}}
+         category: documents, licence: MIT, memory: 16m, disk: 1m, backup: {skip: [%s]}}
         """;
-    stacks.create("app", files("unlisted").with("app.yaml", app.formatted("")), "ana", progress);
-    StackFiles next = files("listed").with("app.yaml", app.formatted("data"));
+    stacks.create(
+        "app", files("unlisted").with("app.yaml", app.formatted("data")), "ana", progress);
+    StackFiles next = files("listed").with("app.yaml", app.formatted(""));
 
     assertRolledBack(() -> stacks.update("app", next, Optional.empty(), "ana", saving(), progress));
 

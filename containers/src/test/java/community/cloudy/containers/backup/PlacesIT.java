@@ -121,7 +121,7 @@ final class PlacesIT {
         .extracting(Manifest.LeftOut::place)
         .containsExactly(films.toString());
     assertThat(restarted(new DiskFloor(1)).coverage().of("cinema"))
-        .isEqualTo(new Coverage.State(false, Set.of(films.toString()), Map.of()));
+        .isEqualTo(new Coverage.State(false, Set.of(films.toString()), Set.of(), Map.of()));
 
     coverage.choose("cinema", List.of(), true);
     assertThat(coverage.plan("cinema").saved()).hasSize(1);

@@ -485,7 +485,7 @@ final class RollbackIT {
         """
         {id: app, version: "1", title: {en: A}, tagline: {en: A}, description: {en: A},
          category: documents, licence: MIT, memory: 16m, disk: 1m,
-         backup: {volumes: [], before: {service: app, command: ["true"]},
+         backup: {before: {service: app, command: ["true"]},
                   after: {service: app, command: [touch, /data/late]}}}
         """;
     create(app("test ! -e old").with("app.yaml", hooks));

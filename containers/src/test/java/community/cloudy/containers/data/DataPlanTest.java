@@ -39,7 +39,8 @@ final class DataPlanTest {
   private final Set<Path> ofStacks = new HashSet<>();
   private final Set<Path> ofContainers = new HashSet<>();
   private final Set<Path> excluded = new HashSet<>();
-  private Optional<List<String>> listed = Optional.empty();
+  private final Set<Path> included = new HashSet<>();
+  private final List<String> skipped = new ArrayList<>();
 
   @BeforeEach
   void layOut() throws IOException {
@@ -93,7 +94,9 @@ final class DataPlanTest {
             new OtherWriters(() -> ofStacks, () -> ofContainers, any -> false));
     String model = "services: {app: {%s}}\n%s".formatted(service, rest).replace("~", root + "/");
     return DataPlan.of("shop", YamlReader.read("run.yaml", model), facts)
-        .with(new BackupRules(listed, excluded, false, List.of(root.resolve("node/backups"))));
+        .with(
+            new BackupRules(
+                skipped, excluded, included, false, List.of(root.resolve("node/backups"))));
   }
 
   private void volume(String name, String project, Map<String, String> options) throws IOException {
@@ -159,10 +162,10 @@ final class DataPlanTest {
     Map<String, Boolean> all = new LinkedHashMap<>();
     all.put("backup", saved);
     all.put(plan.isKeptByRestore(it) ? "fill" : "restore", restored);
-    all.put("rollback", restored && !plan.notRolledBack().contains(it));
+    all.put("rollback", restored && !it.isReadOnly() && !plan.notRolledBack().contains(it));
     all.put("move", plan.movable().contains(it));
     all.put("delete", plan.removed().contains(it) && !it.isShared());
-    all.put("no-test", plan.unconfined().contains(it));
+    all.put("no-test", plan.unconfined(false).contains(it));
     all.put("red", plan.leftOutOf(plan.saved()).contains(it) && it.status().hasData());
     all.values().removeIf(applies -> !applies);
     return String.join(" ", all.keySet());
@@ -179,16 +182,17 @@ final class DataPlanTest {
       home/link/sub  | false | home/link/sub  | UNSAFE_LINK | no-test red
       srv/cloud      | false | srv/cloud      | SAVED       | backup fill rollback no-test
       home/to-cloud  | false | srv/cloud      | SAVED       | backup fill rollback no-test
-      srv/file       | false | srv/file       | SINGLE_FILE | no-test red
-      home/to-file   | false | srv/file       | SINGLE_FILE | no-test red
+      srv/file       | false | srv/file       | SAVED       | backup fill rollback no-test
+      home/to-file   | false | srv/file       | SAVED       | backup fill rollback no-test
       home/ungranted | false | home/ungranted | UNSAFE_LINK | no-test red
       node           | false | node           | HOLDS_NODE  | no-test red
       srv/to-node    | false | node           | HOLDS_NODE  | no-test red
       srv/gone       | false | srv/gone       | ABSENT      | no-test
       /dev           | false | /dev           | NO_DATA     | no-test
-      srv/data       | true  | srv/data       | READ_ONLY   | ''
-      home/link      | true  | srv/data       | READ_ONLY   | ''
-      srv/file       | true  | srv/file       | READ_ONLY   | ''
+      srv/data       | true  | srv/data       | SAVED       | backup fill no-test
+      home/link      | true  | srv/data       | SAVED       | backup fill no-test
+      srv/file       | true  | srv/file       | SAVED       | backup fill no-test
+      node           | true  | node           | HOLDS_NODE  | no-test red
       """)
   void everySpellingOfAHostPathHasOneOutcome(
       String path, boolean readOnly, String location, Status status, String operations)
@@ -217,7 +221,7 @@ final class DataPlanTest {
       assertThat(plan.saved()).extracting(Place::key).contains(Place.STACK_FOLDER);
       assertThat(plan.saved()).isEqualTo(plan.savedAndOwn()).isEqualTo(plan.replicated());
       assertThat(plan.removed()).isEqualTo(plan.entries()).noneMatch(plan::isKeptByRestore);
-      assertThat(plan.unconfined()).isEmpty();
+      assertThat(plan.unconfined(false)).isEmpty();
       assertThat(plan.movable()).isEmpty();
     }
   }
@@ -278,15 +282,44 @@ final class DataPlanTest {
     "configs,home/to-file,1",
     "configs,srv/cloud,1"
   })
-  void secretsAndConfigsOutsideTheStacksFolderAreOnlyRead(String part, String path, int outside) {
+  void secretsAndConfigsOutsideTheStacksFolderAreSaved(String part, String path, int outside) {
     made.add(new Mount(Mount.Kind.BIND, root.resolve(path).toString(), "/s", true, Map.of()));
     DataPlan plan = plan(part + ": [s]", part + ": {s: {file: '~" + path + "'}}");
 
     assertThat(besideHome(plan))
         .hasSize(outside)
-        .allMatch(it -> it.status() == Status.READ_ONLY && plan.target(it.place().key()).isEmpty());
+        .allMatch(it -> it.isReadOnly() && plan.target(it.place().key()).isPresent());
     assertThat(plan.notReplicated()).hasSize(outside);
-    assertThat(plan.leftOutOf(plan.saved())).hasSize(outside);
+    assertThat(plan.leftOutOf(plan.saved())).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/etc/localtime,true",
+    "/etc/timezone,true",
+    "/lib/modules,true",
+    "/usr/share/zoneinfo,true",
+    "/var/lib/docker/containers,true",
+    "/var/lib/docker/volumes,true",
+    "/var/lib/docker/volumes/blog_db/_data,false",
+    "/etc/ssl/certs/shop.pem,false",
+    "/etc/shop/config.yml,false",
+    "/usr/share/hassio,false"
+  })
+  void onlyTheSystemsOwnFilesAreNeitherSavedNorRestored(String path, boolean isSystems) {
+    DataPlan plan = plan("volumes: ['%s:/x:ro']".formatted(path), "");
+
+    assertThat(besideHome(plan).get(0).status() == Status.NO_DATA).isEqualTo(isSystems);
+    for (Place place : List.of(Place.folder("", path), Place.file("", path))) {
+      assertThat(plan.target(SharedKey.of(place).key()).isEmpty()).isEqualTo(isSystems);
+    }
+  }
+
+  @Test
+  void aFolderThatIsOnlyReadDoesNotStandForAWritableOneInIt() {
+    DataPlan plan = plan("volumes: ['~srv/data:/a:ro', '~srv/data/sub:/b']", "");
+
+    assertThat(besideHome(plan)).extracting(DataEntry::status).containsOnly(Status.SAVED);
   }
 
   @ParameterizedTest
@@ -357,12 +390,14 @@ final class DataPlanTest {
   }
 
   @Test
-  void aVolumeThatTheAppDoesNotListIsOnlyInReplicas() throws IOException {
+  void aVolumeThatTheAppSkipsIsOnlyInReplicasUnlessTheOwnerIncludesIt() throws IOException {
     volume("shop_v", "shop", Map.of());
-    listed = Optional.of(List.of("dump"));
+    skipped.add("v");
     DataPlan plan = plan("volumes: ['v:/x']", "volumes: {v: {}}");
 
     assertThat(operations(plan)).isEqualTo("move delete");
     assertThat(plan.replicated()).hasSize(2);
+    included.add(Path.of("shop_v"));
+    assertThat(operations(plan("volumes: ['v:/x']", "volumes: {v: {}}"))).startsWith("backup");
   }
 }

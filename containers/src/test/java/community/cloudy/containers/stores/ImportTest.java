@@ -100,7 +100,7 @@ final class ImportTest {
         .extracting(Field::name)
         .containsExactly("PORT", "ADMIN_USER", "ADMIN_PASS");
     assertThat(app.fields().get(2).kind()).isInstanceOf(FieldKind.Generated.class);
-    assertThat(app.backup().volumes()).containsExactly("data");
+    assertThat(app.backup().skip()).isEmpty();
     JsonNode service = compose(imported).at("/services/app");
     assertThat(service.at("/volumes/0").asText()).isEqualTo("data:/data");
     assertThat(service.at("/ports/0").asText()).isEqualTo("${PORT}:9001");

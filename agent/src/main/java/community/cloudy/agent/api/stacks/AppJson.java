@@ -56,7 +56,7 @@ record AppJson(
         app.homepage(),
         app.fields().stream().map(field -> AppField.of(field, language)).toList(),
         app.announces(),
-        app.backup().volumes(),
+        offer.folder().savedVolumes(),
         offer.notes(),
         door.isOpen(),
         door.servesHome(),

@@ -50,5 +50,5 @@ announces:
     name: "${APP_NAME}"
     port: PROXY_PORT
 backup:
-  volumes: []
+  skip: [packages, program]
 featured: false

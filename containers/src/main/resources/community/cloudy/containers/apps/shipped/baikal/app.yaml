@@ -51,7 +51,7 @@ announces:
     port: HTTP_PORT
     path: /
 backup:
-  volumes: [config, data]
+  skip: []
 claim: true
 featured: false
 supported_from: "0.12.1"

@@ -68,7 +68,7 @@ announces:
     port: HTTP_PORT
     path: /
 backup:
-  volumes: [data]
+  skip: []
 needs: [url, proxy, mail, timezone]
 version_check:
   service: app

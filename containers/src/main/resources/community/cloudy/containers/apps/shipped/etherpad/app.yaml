@@ -66,7 +66,7 @@ announces:
     port: HTTP_PORT
     path: /
 backup:
-  volumes: [data]
+  skip: []
 needs: [url, timezone]
 supported_from: "3"
 version_check:

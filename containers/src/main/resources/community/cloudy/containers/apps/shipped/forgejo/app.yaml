@@ -76,7 +76,7 @@ announces:
     port: HTTP_PORT
     path: /
 backup:
-  volumes: [data, config]
+  skip: []
 needs: [url, proxy, ca, dns, sso, mail, timezone]
 end_of_life: "2027-07-15"
 supported_from: "15"

@@ -81,7 +81,7 @@ announces:
     port: HTTP_PORT
     path: /
 backup:
-  volumes: [config]
+  skip: []
 needs: [url, proxy, dns, timezone, zstd]
 fixed: [ADMIN_USER, ADMIN_PASSWORD]
 supported_from: "2026.11"

@@ -74,7 +74,7 @@ announces:
     port: HTTP_PORT
     path: /
 backup:
-  volumes: [photos, db, db17]
+  skip: [cache]
 needs: [url, proxy, ca, dns, sso, mail, timezone]
 fixed: [ADMIN_EMAIL, ADMIN_PASSWORD, DB_PASSWORD]
 supported_from: "3"

@@ -82,7 +82,7 @@ announces:
     port: HTTP_PORT
     path: /
 backup:
-  volumes: [config, media]
+  skip: [cache]
 needs: [url, proxy, timezone]
 fixed: [ADMIN_USER, ADMIN_PASSWORD]
 supported_from: "12"

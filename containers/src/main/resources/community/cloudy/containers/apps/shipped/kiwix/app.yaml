@@ -64,7 +64,7 @@ announces:
     port: HTTP_PORT
     path: /
 backup:
-  volumes: []
+  skip: [books]
 version_check:
   service: library
   command: [kiwix-serve, --version]

@@ -81,7 +81,7 @@ announces:
     port: HTTP_PORT
     path: /
 backup:
-  volumes: [data]
+  skip: []
 needs: [url, ca, dns, sso, mail, timezone]
 fixed: [SERVER_NAME]
 supported_from: "1.160"

@@ -58,7 +58,7 @@ announces:
     port: HTTP_PORT
     path: /
 backup:
-  volumes: [data]
+  skip: []
 needs: [url, ca, dns, sso, mail, timezone]
 fixed: [ADMIN_PASSWORD]
 setup: {service: app, command: [python, /cloudy/first_admin.py]}

@@ -70,5 +70,5 @@ announces:
     name: "${APP_NAME}"
     port: GAME_PORT
 backup:
-  volumes: [world]
+  skip: []
 needs: [timezone]

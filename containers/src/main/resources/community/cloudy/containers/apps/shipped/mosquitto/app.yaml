@@ -67,7 +67,7 @@ announces:
     name: "${APP_NAME}"
     port: MQTT_PORT
 backup:
-  volumes: [data]
+  skip: [log]
 version_check:
   service: broker
   command: [sh, -c, "mosquitto -h | head -n 1"]

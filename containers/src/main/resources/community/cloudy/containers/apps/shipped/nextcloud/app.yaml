@@ -93,7 +93,7 @@ announces:
     port: HTTP_PORT
     path: /
 backup:
-  volumes: [data, db]
+  skip: [cache]
 needs: [url, proxy, ca, dns, mail, timezone]
 fixed: [ADMIN_USER, DB_PASSWORD, DB_ROOT_PASSWORD]
 end_of_life: "2027-06-30"

@@ -74,7 +74,7 @@ announces:
     port: HTTP_PORT
     path: /
 backup:
-  volumes: [data, media, consume, export]
+  skip: [cache]
 needs: [url, ca, dns, sso, mail, timezone, sse42]
 fixed: [ADMIN_USER]
 supported_from: "3"

@@ -61,7 +61,7 @@ announces:
     port: HTTP_PORT
     path: /v2/
 backup:
-  volumes: []
+  skip: [images]
 supported_from: "3"
 version_check:
   service: registry

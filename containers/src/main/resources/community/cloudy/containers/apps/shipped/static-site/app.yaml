@@ -68,7 +68,7 @@ announces:
     port: HTTP_PORT
     path: /
 backup:
-  volumes: [pages]
+  skip: []
 supported_from: "2.4"
 advisories:
   - {id: CVE-2026-93546, fixed_in: "2.4.69"}

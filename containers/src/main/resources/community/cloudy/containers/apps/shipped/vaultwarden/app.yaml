@@ -69,7 +69,7 @@ announces:
     port: HTTP_PORT
     path: /
 backup:
-  volumes: [data]
+  skip: []
 needs: [https, url, ca, dns, sso, mail, timezone]
 version_check:
   service: app

@@ -90,7 +90,7 @@ announces:
     port: HTTP_PORT
     path: /
 backup:
-  volumes: [site, db]
+  skip: []
 needs: [url, ca, dns, mail, timezone]
 fixed: [DB_PASSWORD, DB_ROOT_PASSWORD]
 supported_from: "7.1"
