@@ -323,14 +323,18 @@ public record DataPlan(
         .toList();
   }
 
-  /** Returns what the stack may write that is not its alone. A restore test must have none. */
-  public List<DataEntry> unconfined() {
+  /**
+   * Returns the data of others that the stack can reach. A restore test must have none.
+   *
+   * @param mayRead whether only those count that it can write
+   */
+  public List<DataEntry> unconfined(boolean mayRead) {
     return entries.stream()
+        .filter(it -> it.writable() || (!mayRead && it.status() != Status.NO_DATA))
         .filter(
             it ->
-                it.writable()
-                    && (it.isShared()
-                        || (!it.isHome() && writers.containers().get().contains(it.location()))))
+                it.isShared()
+                    || (!it.isHome() && writers.containers().get().contains(it.location())))
         .toList();
   }
 }

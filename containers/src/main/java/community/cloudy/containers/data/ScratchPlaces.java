@@ -32,6 +32,11 @@ public record ScratchPlaces(List<String> sources) {
     return String.join("\0", sources);
   }
 
+  /** Returns the folder, which Docker creates, that stands for what the backup lacks. */
+  public static Path empty(Path home, String source) {
+    return home.resolve(FOLDER).resolve(SharedKey.of(Place.folder("", source)).key());
+  }
+
   /** Returns where the copy of a volume or a path is, if there is one. */
   public Optional<Path> copy(Path home, String source) {
     Path path = Path.of(source).normalize();

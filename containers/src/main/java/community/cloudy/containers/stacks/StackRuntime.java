@@ -157,9 +157,10 @@ record StackRuntime(String name, StackStore store, AppliedStacks applied, Engine
 
   /** The plan has the containers' real mounts by now, whatever their files say. */
   private void requireConfined() {
-    Path home = store.folder(name, store.journal(name)).path();
+    Journal journal = store.journal(name);
+    Path home = store.folder(name, journal).path();
     List<String> live =
-        applied.plans().of(name).unconfined().stream()
+        applied.plans().of(name).unconfined(journal.shown()).stream()
             .map(DataEntry::name)
             .map(it -> (it.startsWith(home) ? home.relativize(it) : it).toString())
             .toList();

@@ -83,12 +83,19 @@ final class DerivedNamesTest {
             run, Path.of("/staging"), false, new ScratchPlaces(List.of()), LinkedFolders.NONE);
 
     assertThat(YamlWriter.write(tried))
-        .contains("/staging/site:/site:rw", "/srv/films:/films:ro", "store", "service:web")
-        .doesNotContain("ports", "labels", "devices", "172.20", "external: true}", "host");
+        .contains("/staging/site:/site:rw", "store", "service:web")
+        .doesNotContain(
+            "/srv/films",
+            "\"shared\"",
+            "ports",
+            "labels",
+            "devices",
+            "172.20",
+            "external: true}",
+            "host");
     for (String network : List.of("inner", "proxy", "default")) {
       assertThat(tried.object("networks").object(network).text("internal")).contains("true");
     }
-    assertThat(YamlWriter.write(tried)).containsOnlyOnce("read_only");
   }
 
   @Test
@@ -107,7 +114,7 @@ final class DerivedNamesTest {
   }
 
   @Test
-  void aRestoreTestMountsCopiesOfWhatWasSavedAndOnlyReadsTheRest() {
+  void aRestoreTestMountsCopiesOfWhatWasSavedAndEmptyFoldersForTheRest() {
     Yaml.Fields model =
         YamlReader.read(
             "model",
@@ -137,9 +144,9 @@ final class DerivedNamesTest {
         .contains(
             "/test/.cloudy-scratch/0/db:/db:rw",
             "/test/.cloudy-scratch/0/app.conf:/app.conf:ro",
-            "/srv/apples:/apples:ro",
-            "/srv/films:/films:ro",
+            ScratchPlaces.empty(Path.of("/test"), "/srv/apples") + ":/apples:rw",
+            "films:/films:ro",
             "/test/.cloudy-scratch/1")
-        .doesNotContain("nocopy");
+        .doesNotContain("nocopy", "/srv/");
   }
 }

@@ -1,8 +1,8 @@
 package community.cloudy.containers.stacks.model;
 
-import community.cloudy.containers.data.DeclaredMounts;
 import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.data.ScratchPlaces;
+import community.cloudy.containers.data.SystemFolders;
 import community.cloudy.containers.policy.Declared;
 import community.cloudy.containers.policy.Mount;
 import community.cloudy.containers.policy.Yaml;
@@ -18,7 +18,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * A stack that only shows whether it can run: its services reach each other and nobody else, nobody
- * reaches them, and of data that are not its own they get a copy, or can only read them.
+ * reaches them, and of data that are not its own they get what a new box would have: the copy from
+ * the backup, or an empty folder. A replica that is shown may read those of its node.
  */
 public final class TriedStack {
   private static final String DEFAULT = "default";
@@ -62,19 +63,11 @@ public final class TriedStack {
    */
   public static Yaml.Fields of(
       Yaml.Fields model, Path folder, boolean shown, ScratchPlaces scratch, LinkedFolders links) {
+    Sources sources = new Sources(folder, shown, others(model), scratch, links);
     Yaml.Fields services = model.object("services");
     Map<String, Yaml.Field> tried = new LinkedHashMap<>();
     for (String name : services.fields().keySet()) {
-      Map<String, Yaml.Field> service =
-          service(
-              services.object(name),
-              mount ->
-                  mount(
-                      shown ? mount : readOnlyAsBind(mount, new DeclaredMounts(model)),
-                      folder,
-                      others(model),
-                      scratch,
-                      links));
+      Map<String, Yaml.Field> service = service(services.object(name), sources::mount);
       if (shown) {
         service.remove("extra_hosts");
       }
@@ -88,7 +81,12 @@ public final class TriedStack {
     whole.put("services", field(tried));
     whole.put("networks", field(networks));
     if (model.get("volumes").isPresent()) {
-      whole.put("volumes", unbound(model.object("volumes")));
+      whole.put("volumes", unbound(model.object("volumes"), shown));
+    }
+    for (String part : List.of("secrets", "configs")) {
+      if (model.get(part).isPresent()) {
+        whole.put(part, sources.files(model.object(part)));
+      }
     }
     return new Yaml.Fields(0, whole);
   }
@@ -98,27 +96,16 @@ public final class TriedStack {
   }
 
   /** A volume that is bound to a folder of the node would be the original stack's. */
-  private static Yaml.Field unbound(Yaml.Fields volumes) {
+  private static Yaml.Field unbound(Yaml.Fields volumes, boolean withExternal) {
     Map<String, Yaml.Field> all = new LinkedHashMap<>();
     for (String name : volumes.fields().keySet()) {
       Map<String, Yaml.Field> fields = new LinkedHashMap<>(volumes.object(name).fields());
       fields.remove("driver_opts");
-      all.put(name, field(fields));
+      if (withExternal || !new Declared(name, volumes.object(name)).isExternal()) {
+        all.put(name, field(fields));
+      }
     }
     return field(all);
-  }
-
-  /** No backup has a host folder that is only read, so its volume would be empty. */
-  private static Yaml readOnlyAsBind(Yaml entry, DeclaredMounts model) {
-    return Mount.of(entry)
-        .filter(it -> it.kind().equals("volume"))
-        .flatMap(
-            mount ->
-                model
-                    .folder(mount)
-                    .filter(it -> !model.writable().contains(it))
-                    .<Yaml>map(it -> Yaml.quoted(it + ":" + mount.target() + ":ro")))
-        .orElse(entry);
   }
 
   /** Returns the engine's names of the volumes that are not the stack's, by their keys. */
@@ -165,37 +152,58 @@ public final class TriedStack {
     return new Yaml.Fields(0, joined);
   }
 
-  private static Yaml mount(
-      Yaml mount,
+  /** Says what is mounted in place of a host path or an external volume. */
+  private record Sources(
       Path folder,
+      boolean seesNode,
       Map<String, String> others,
       ScratchPlaces scratch,
       LinkedFolders links) {
-    String text = Yaml.text(mount).orElse("");
-    String[] parts = text.split(":", 3);
-    String written =
-        mount instanceof Yaml.Fields fields
-            ? fields.text("source").orElse("")
-            : parts.length > 1 ? parts[0] : "";
-    String source = links.target(folder, Path.of(written)).map(Path::toString).orElse(written);
-    if (source.startsWith("/") ? Path.of(source).startsWith(folder) : !others.containsKey(source)) {
-      return mount;
-    }
-    Optional<Path> copy = scratch.copy(folder, others.getOrDefault(source, source));
-    if (mount instanceof Yaml.Fields fields) {
-      Map<String, Yaml.Field> changed = new LinkedHashMap<>(fields.fields());
-      if (copy.isEmpty()) {
-        changed.put("read_only", YES);
-        return new Yaml.Fields(0, changed).with("source", Yaml.quoted(source));
+    Yaml mount(Yaml entry) {
+      Mount mount = Mount.of(entry).filter(it -> !it.source().isEmpty()).orElse(null);
+      if (mount == null || isOwn(linked(mount.source()))) {
+        return entry;
       }
-      changed.keySet().retainAll(Set.of("target", "read_only"));
-      return new Yaml.Fields(0, changed)
-          .with("type", Yaml.plain("bind"))
-          .with("source", Yaml.quoted(copy.get().toString()));
+      String source = linked(mount.source());
+      Optional<String> copy = copy(source);
+      boolean readOnly = copy.isEmpty() || mount.readOnly();
+      return Yaml.quoted(copy.orElse(source) + ":" + mount.target() + (readOnly ? ":ro" : ":rw"));
     }
-    boolean readOnly =
-        copy.isEmpty() || (parts.length > 2 && List.of(parts[2].split(",", -1)).contains("ro"));
-    return Yaml.quoted(
-        copy.map(Path::toString).orElse(source) + ":" + parts[1] + (readOnly ? ":ro" : ":rw"));
+
+    /** Returns the top-level secrets or configs. */
+    Yaml.Field files(Yaml.Fields declared) {
+      Yaml.Fields all = declared;
+      for (String name : declared.fields().keySet()) {
+        Yaml.Fields one = declared.object(name);
+        Optional<String> copy =
+            one.text("file").map(this::linked).filter(it -> !isOwn(it)).flatMap(this::copy);
+        if (copy.isPresent()) {
+          all = all.with(name, one.with("file", Yaml.quoted(copy.get())));
+        }
+      }
+      return new Yaml.Field(0, all);
+    }
+
+    private String linked(String source) {
+      return links.target(folder, Path.of(source)).map(Path::toString).orElse(source);
+    }
+
+    private boolean isOwn(String source) {
+      return source.startsWith("/")
+          ? Path.of(source).startsWith(folder)
+          : !others.containsKey(source);
+    }
+
+    /** Returns nothing where it may read the original. Each box has the system's files. */
+    private Optional<String> copy(String source) {
+      String name = others.getOrDefault(source, source);
+      return scratch
+          .copy(folder, name)
+          .or(
+              () ->
+                  Optional.of(ScratchPlaces.empty(folder, name))
+                      .filter(any -> !seesNode && !SystemFolders.holdsNoData(Path.of(name))))
+          .map(Path::toString);
+    }
   }
 }
