@@ -259,7 +259,8 @@ final class StackCommand extends StackActions implements Runnable {
 
   @Command(
       name = "disposable",
-      description = "Confirms that the data found inside a stack's containers may be lost.")
+      description =
+          "Confirms that what a stack's containers write outside their volumes may be lost.")
   void disposable(
       @Parameters(paramLabel = "NAME", description = STACK_NAME) String name,
       @Option(names = "--undo", description = "Protects such data again.") boolean undo) {

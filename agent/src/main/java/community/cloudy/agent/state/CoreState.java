@@ -97,7 +97,8 @@ final class CoreState {
           cache("stacks/.state/no.env", UNCHECKED),
           cache(Inventory.WORK, UNCHECKED).notSaved(),
           data("backups"),
-          data("stacks/.removed"));
+          data("stacks/.removed"),
+          data("stacks/.replaced"));
 
   /** In each folder of {@code stacks/.state}. */
   static final List<StateEntry> EACH_STACK =

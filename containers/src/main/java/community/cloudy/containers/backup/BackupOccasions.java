@@ -185,11 +185,12 @@ final class BackupOccasions {
   private SavedStack saveDiscarded(
       String stack, String reason, List<Place> shared, Progress progress) {
     StackFiles files = stacks.files(stack);
-    List<Place> places =
-        Stream.concat(backups.coverage().plan(stack, files).savedAndOwn().stream(), shared.stream())
-            .distinct()
-            .toList();
-    return save(content(stack, reason, files, places), false, progress);
+    List<Place> own = backups.coverage().plan(stack, files).savedAndOwn();
+    try (ContainerFiles inside = ContainerFiles.of(stacks, stack)) {
+      List<Place> places =
+          Stream.of(own, shared, inside.places()).flatMap(List::stream).distinct().toList();
+      return save(content(stack, reason, files, places), false, progress);
+    }
   }
 
   private SavedStack saveSurveyed(
@@ -220,7 +221,8 @@ final class BackupOccasions {
                     reason,
                     files,
                     (places, counting) -> {
-                      List<Place> all = Stream.concat(places.stream(), more.stream()).toList();
+                      List<Place> all =
+                          Stream.concat(places.stream(), more.stream()).distinct().toList();
                       return save(content(name, reason, files, all).with(counting), goOn, job);
                     }));
   }

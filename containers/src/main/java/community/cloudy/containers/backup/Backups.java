@@ -394,6 +394,8 @@ public final class Backups {
   /** Removes a stack with its data, but not what an admin has allowed it. */
   public void discard(String stack) {
     List<Exceptions.Granted> allowed = stacks.granted(stack).granted();
+    // Taking it down keeps what its containers wrote outside their volumes.
+    stacks.relief().takeDown(stack);
     stacks.remove(stack, false, Progress.NONE);
     allowed.forEach(it -> stacks.grant(stack, it.grant(), it.by()));
   }

@@ -296,7 +296,7 @@ final class Restoring {
     try {
       found.find(
           archive.manifest().data().stream()
-              .filter(it -> !trial || it.shared().isEmpty())
+              .filter(it -> !ContainerFiles.isPart(it) && (!trial || it.shared().isEmpty()))
               .toList());
       if (!archive.manifest().kind().isReplica()) {
         found.leaveReadOnly();
@@ -372,6 +372,14 @@ final class Restoring {
       }
 
       @Override
+      public Optional<Runnable> containerFiles() {
+        // With them, an upload could put any program into the containers of the host's template.
+        return ContainerFiles.in(archive.manifest())
+            .filter(any -> otherFiles.isEmpty())
+            .map(any -> Restoring.this::fillContainers);
+      }
+
+      @Override
       public boolean builds() {
         return !loaded.whole();
       }
@@ -396,6 +404,14 @@ final class Restoring {
         return targets.orElseThrow().hasHome();
       }
     };
+  }
+
+  private void fillContainers() {
+    try {
+      ContainerFiles.restore(archive, engine, stack, stacks.work());
+    } catch (IOException e) {
+      throw failed(e);
+    }
   }
 
   private void prepare() {

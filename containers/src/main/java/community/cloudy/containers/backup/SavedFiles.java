@@ -118,7 +118,8 @@ public final class SavedFiles {
   public Found list(String id, Asked asked) {
     turns.acquireUninterruptibly();
     try (Opened backup = shelf.open(id)) {
-      List<Manifest.Data> places = backup.manifest().data();
+      List<Manifest.Data> places =
+          backup.manifest().data().stream().filter(it -> !ContainerFiles.isPart(it)).toList();
       String top = places.size() == 1 ? "/" + Spot.key(places.get(0)) : "/";
       String path = plain(asked.path());
       FilePage page = new FilePage(asked.wanted(), asked.last(), asked.limit());

@@ -163,7 +163,7 @@ final class Saver {
                   saved,
                   // Shared places may be excluded at any time; the baseline watches them.
                   manifest.data().stream()
-                      .filter(data -> data.shared().isEmpty())
+                      .filter(data -> data.shared().isEmpty() && !ContainerFiles.isPart(data))
                       .mapToLong(data -> data.part().size())
                       .sum(),
                   manifest.kind() == BackupKind.MANUAL))

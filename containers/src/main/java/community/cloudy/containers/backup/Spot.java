@@ -41,7 +41,9 @@ record Spot(Manifest.Data place, String path) {
             new Spot(place, path.substring(Math.min(path.length(), key(place).length() + 1))));
       }
     }
-    manifest.data().forEach(place -> spots.add(new Spot(place, path)));
+    manifest.data().stream()
+        .filter(it -> !ContainerFiles.isPart(it))
+        .forEach(place -> spots.add(new Spot(place, path)));
     return spots;
   }
 

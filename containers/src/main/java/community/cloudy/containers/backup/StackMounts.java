@@ -38,7 +38,7 @@ final class StackMounts {
 
   private void add(Volume volume, Container container, Mount mount) {
     if (UnnamedVolumes.isNameless(volume.name())) {
-      ownByKey.put(UnnamedVolumes.key(container.service(), mount.target()), volume.name());
+      ownByKey.put(UnnamedVolumes.key(container.instance(), mount.target()), volume.name());
     } else if (stack.equals(volume.labels().get(ComposeLabels.PROJECT))) {
       ownByKey.put(volume.labels().getOrDefault(ComposeLabels.VOLUME, ""), volume.name());
     }

@@ -13,9 +13,11 @@ import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** Leaves out of a backup what does not fit, and compares its files with the {@link Baseline}. */
 record Survey(
@@ -37,8 +39,6 @@ record Survey(
     List<Place> places = wanted.stream().filter(it -> fits(stack, plan, it, counting)).toList();
     if (BackupKind.of(reason).undoesUpdate()) {
       requireAll(stack, plan, places);
-    } else {
-      stacks.storage().layers().check(stack);
     }
 
     BackupWitness witness =
@@ -49,13 +49,21 @@ record Survey(
             Coverage.skipped(files),
             coverage.of(stack).declined(),
             coverage.of(stack).included());
-    SavedStack saved = save.apply(places, counting);
+    Map<String, List<String>> unsaved = new HashMap<>();
+    SavedStack saved;
+    try (ContainerFiles inside = ContainerFiles.of(stacks, stack)) {
+      saved =
+          save.apply(Stream.concat(places.stream(), inside.places().stream()).toList(), counting);
+      if (!inside.isWhole()) {
+        unsaved.put(Message.of("part-container-files").toString(), List.of());
+      }
+    }
     Map<Place, Census> census = counting.counted();
     census.keySet().retainAll(places);
     plan.vanished().forEach(place -> census.put(place, NOTHING));
     Baseline.file(stacks, stack).changeIfIntact(it -> it.after(saved.made(), reason, census));
-    coverage.saved(
-        stack, shelf.manifest(saved.id()), witness.unsaved(() -> shelf.open(saved.id())));
+    unsaved.putAll(witness.unsaved(() -> shelf.open(saved.id())));
+    coverage.saved(stack, shelf.manifest(saved.id()), unsaved);
     return saved;
   }
 

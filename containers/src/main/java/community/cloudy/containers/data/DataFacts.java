@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * @param home the stack's folder
  * @param homeHasData whether it holds more than the stack's versions do
  * @param volumes all of the engine
- * @param mounts what the stack's containers really mount, by service
+ * @param mounts what the stack's containers really mount, by {@link Container#instance}
  * @param restored links that a restore is about to bring back, which count as if they were there
  */
 public record DataFacts(
@@ -33,12 +33,12 @@ public record DataFacts(
     Supplier<Exceptions> granted,
     OtherWriters others) {
 
-  /** Returns the real mounts of containers, by service. */
+  /** Returns the real mounts of containers, by instance. */
   public static Map<String, List<Mount>> mountsOf(Engine engine, List<Container> containers) {
     Map<String, List<Mount>> mounts = new TreeMap<>();
     for (Container container : containers) {
       mounts
-          .computeIfAbsent(container.service(), any -> new ArrayList<>())
+          .computeIfAbsent(container.instance(), any -> new ArrayList<>())
           .addAll(StackData.mounts(engine, container));
     }
     return mounts;

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +64,21 @@ public final class Exchanges {
     /** Returns this with no way back. */
     public Note confirm() {
       return new Note(stack, places, made, true, partial);
+    }
+
+    Note moved(UnaryOperator<Place> to) {
+      return new Note(
+          stack,
+          places.stream().map(to).toList(),
+          places.stream()
+              .filter(it -> made.contains(it.source()))
+              .map(it -> to.apply(it).source())
+              .collect(Collectors.toSet()),
+          confirmed,
+          partial == null
+              ? null
+              : new Partial(
+                  partial.backup(), partial.places().stream().map(to).toList(), partial.deleted()));
     }
   }
 

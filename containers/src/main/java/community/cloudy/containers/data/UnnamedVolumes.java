@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * stay behind whenever a container is made anew. Here they get names, by service and path.
  *
  * <p>A service of several containers keeps them as they are: one volume for all would have them
- * write into each other's files.
+ * write into each other's files. {@link ScaledVolumes} hands their data on.
  */
 public final class UnnamedVolumes {
   private static final String NAMELESS = "[0-9a-f]{64}";
@@ -88,7 +88,7 @@ public final class UnnamedVolumes {
       used.values().retainAll(there);
     }
     for (Container container : engine.containers().list(Map.of(ComposeLabels.PROJECT, stack))) {
-      String service = container.service();
+      String service = container.instance();
       for (Mount mount : engine.containers().inspect(container.id()).mounts()) {
         if (isNameless(mount)) {
           used.putIfAbsent(key(service, mount.target()), mount.source());
@@ -96,6 +96,17 @@ public final class UnnamedVolumes {
       }
     }
     return used;
+  }
+
+  /** Returns a model that declares them, so that they outlast the containers; empty if it does. */
+  public static Optional<Yaml.Fields> declared(Engine engine, String stack, Yaml.Fields run) {
+    Yaml.Fields volumes = run.object("volumes");
+    Map<String, String> used = used(engine, stack, run);
+    used.entrySet().removeAll(kept(run).entrySet());
+    for (Map.Entry<String, String> it : used.entrySet()) {
+      volumes = volumes.with(it.getKey(), volume(it.getValue()).value());
+    }
+    return used.isEmpty() ? Optional.empty() : Optional.of(run.with("volumes", volumes));
   }
 
   /**
@@ -115,9 +126,9 @@ public final class UnnamedVolumes {
     for (String name : services.fields().keySet()) {
       Yaml.Fields service = services.object(name);
       Set<String> targets = unnamed(service, paths.apply(name));
-      targets.forEach(target -> left.remove(key(name, target)));
-      if (service.text("scale").orElse("1").equals("1")) {
+      if (!isScaled(service)) {
         for (String target : targets) {
+          left.remove(key(name, target));
           volumes.putIfAbsent(key(name, target), volume(used.get(key(name, target))));
         }
         changed.put(name, new Yaml.Field(0, with(name, service, targets)));
@@ -131,6 +142,10 @@ public final class UnnamedVolumes {
       whole.put("volumes", new Yaml.Field(0, new Yaml.Fields(0, volumes)));
     }
     return new Yaml.Fields(0, whole);
+  }
+
+  static boolean isScaled(Yaml.Fields service) {
+    return !service.text("scale").orElse("1").equals("1");
   }
 
   private static Set<String> unnamed(Yaml.Fields service, Set<String> ofImage) {

@@ -1,34 +1,45 @@
 package community.cloudy.containers.data;
 
+import community.cloudy.containers.engine.ContainerDetail;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.Mount;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Finds data that a container keeps in its own layer, where no backup reads them and from where
- * they go with it. Nearly every program writes something there, so only two signs count: a database
- * while a volume is empty or there is none, and many bytes while all volumes are empty.
+ * What a container has written outside its mounts, and what therefore goes with it.
  *
- * @param pipes a folder of the agent's own, on a disk that the engine sees as well
+ * @param paths its files and their folders, without the standard temporary, cache and log folders
  */
-public record WritableLayer(Engine engine, String container, Path pipes) {
+public record WritableLayer(
+    Engine engine, String container, List<Mount> mounts, NavigableSet<String> paths) {
+  /** With the mount point of Docker's own init. */
+  private static final Pattern TEMPORARY =
+      Pattern.compile(
+          "^/(dev|proc|sys|tmp|run|var/(tmp|run|lock|cache|log))(/|$)|/(\\.cache|__pycache__)(/|$)"
+              + "|^(/usr)?/sbin/docker-init$");
+
   private static final long LEAST_BYTES = 256 << 10;
   private static final long BLOCK = 4096;
 
   /** What a volume with only a few empty folders takes at most. */
   private static final long EMPTY_BYTES = 128 << 10;
 
-  private static final int MOST_PATHS = 10_000;
   private static final int MOST_MEASURED = 128;
 
   /**
@@ -45,34 +56,64 @@ public record WritableLayer(Engine engine, String container, Path pipes) {
   private static final Pattern DATABASE =
       Pattern.compile("/(PG_VERSION|ibdata1|WiredTiger|[^/]+\\.sqlite3?)$");
 
-  /** Returns a folder with such data, if there is one. */
-  public Optional<String> dataFolder() throws IOException {
-    List<Mount> mounts = engine.containers().inspect(container).mounts();
-    List<String> paths =
-        engine
-            .containers()
-            .changedPaths(
-                container,
-                path ->
-                    isData(path)
-                        && mounts.stream()
-                            .noneMatch(
-                                it ->
-                                    (path + "/").startsWith(it.target() + "/")
-                                        || it.target().startsWith(path + "/")),
-                MOST_PATHS);
+  /** Asks the engine, which takes seconds with a large image. */
+  public static WritableLayer of(Engine engine, String container) {
+    ContainerDetail detail = engine.containers().inspect(container);
+    Set<String> mounted = new HashSet<>();
+    detail.mounts().forEach(it -> mounted.add(it.target()));
+    if (detail.hostConfig().get("Tmpfs") instanceof Map<?, ?> tmpfs) {
+      tmpfs.keySet().forEach(it -> mounted.add(it.toString()));
+    }
+    Set<String> folders = new HashSet<>();
+    List<String> written = new ArrayList<>();
+    engine
+        .containers()
+        .changedPaths(
+            container,
+            (path, deleted) -> {
+              folders.add(folder(path));
+              if (!deleted
+                  && !TEMPORARY.matcher(path).find()
+                  && withFolders(path).noneMatch(mounted::contains)) {
+                written.add(path);
+              }
+            });
+    // A folder counts as changed if anything in it is, also a mount point or a log.
+    written.removeIf(folders::contains);
+    NavigableSet<String> paths = new TreeSet<>();
+    written.stream().flatMap(WritableLayer::withFolders).forEach(paths::add);
+    return new WritableLayer(engine, container, detail.mounts(), paths);
+  }
+
+  private static Stream<String> withFolders(String path) {
+    return Stream.iterate(path, it -> it.length() > 1, WritableLayer::folder);
+  }
+
+  /** Writes them as a tar, which unpacks at a container's root. */
+  public void write(OutputStream out) throws IOException {
+    engine.containers().copyOut(container, paths, out);
+  }
+
+  /**
+   * Guesses whether the app's main data are among them, and returns their folder. Nearly every
+   * program writes something, so two signs count: a database, and many bytes while all volumes are
+   * empty.
+   *
+   * @param pipes a folder of the agent's own, on a disk that the engine sees as well
+   */
+  public Optional<String> dataFolder(Path pipes) throws IOException {
     Set<String> folders = paths.stream().map(WritableLayer::folder).collect(Collectors.toSet());
-    List<String> files = paths.stream().filter(it -> !folders.contains(it)).sorted().toList();
-    List<Place> places = mounts.stream().flatMap(it -> place(it).stream()).distinct().toList();
+    List<String> files = paths.stream().filter(it -> isData(it) && !folders.contains(it)).toList();
     Optional<String> database =
         files.stream().filter(DATABASE.asPredicate()).min(Comparator.comparingInt(String::length));
     if (database.isPresent()) {
-      return places.isEmpty() || countEmpty(places) > 0
-          ? database.map(WritableLayer::folder)
-          : Optional.empty();
+      return database.map(WritableLayer::folder);
     }
+    List<Place> places = mounts.stream().flatMap(it -> place(it).stream()).distinct().toList();
     Optional<String> fullest = places.isEmpty() ? Optional.empty() : fullest(files);
-    return fullest.isPresent() && countEmpty(places) == places.size() ? fullest : Optional.empty();
+    return fullest.isPresent() && countEmpty(places, pipes) == places.size()
+        ? fullest
+        : Optional.empty();
   }
 
   static boolean isData(String path) {
@@ -115,7 +156,7 @@ public record WritableLayer(Engine engine, String container, Path pipes) {
   }
 
   /** The sizes come first, because they give up on a large library. */
-  private long countEmpty(List<Place> places) throws IOException {
+  private long countEmpty(List<Place> places, Path pipes) throws IOException {
     Map<Place, Long> small = Sizes.of(engine, places);
     small.values().removeIf(size -> size == Sizes.UNKNOWN || size > EMPTY_BYTES);
     return Census.of(engine, List.copyOf(small.keySet()), pipes, Exclusions.NONE).values().stream()

@@ -11,6 +11,9 @@ public final class ComposeLabels {
   /** The service's name. */
   public static final String SERVICE = "com.docker.compose.service";
 
+  /** Which of a service's containers it is, from 1. */
+  static final String NUMBER = "com.docker.compose.container-number";
+
   /** A volume's name in the Compose file. */
   public static final String VOLUME = "com.docker.compose.volume";
 

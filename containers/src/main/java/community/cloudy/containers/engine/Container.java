@@ -43,6 +43,12 @@ public record Container(
     return labels.getOrDefault(ComposeLabels.SERVICE, "");
   }
 
+  /** Returns its service, with its number if it is not the first container of a scaled one. */
+  public String instance() {
+    String number = labels.getOrDefault(ComposeLabels.NUMBER, "1");
+    return number.matches("[2-9]|[1-9][0-9]{1,3}") ? service() + "--" + number : service();
+  }
+
   /** Returns the same with another health. */
   public Container with(ContainerHealth other) {
     return new Container(

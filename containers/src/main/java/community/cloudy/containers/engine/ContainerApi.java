@@ -7,20 +7,26 @@ import com.github.dockerjava.api.exception.NotModifiedException;
 import com.github.dockerjava.api.model.Statistics;
 import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * What can be done with containers. {@code container} is a name or an id. May be called from any
  * thread, and blocks; all methods throw {@link EngineException}.
  */
 public final class ContainerApi {
+
+  private static final Duration LAYER_PATIENCE = Duration.ofHours(2);
 
   private final Connection connection;
   private final SwarmApi swarm;
@@ -316,24 +322,60 @@ public final class ContainerApi {
   }
 
   /**
-   * Returns up to {@code most} of the {@code wanted} paths that were added or changed in its
-   * writable layer, with their folders. The engine walks the whole image for that.
+   * Gives {@code each} the paths that were added, changed or deleted in its writable layer, with
+   * their folders, and whether they were deleted. The engine walks the whole image for that.
    */
-  public List<String> changedPaths(String container, Predicate<String> wanted, int most) {
-    Names.container(container);
-    return connection.askOn(
-        Message.of("action-inspect-container", container),
-        opened -> {
-          List<String> paths = new ArrayList<>();
-          new LayerReader(opened, container)
-              .changes(
-                  path -> {
-                    if (paths.size() < most && wanted.test(path)) {
-                      paths.add(path);
-                    }
-                  });
-          return paths;
+  public void changedPaths(String container, BiConsumer<String, Boolean> each) {
+    readLayer(container, reader -> reader.changes(each));
+  }
+
+  /**
+   * Writes these absolute paths of one as a tar, without what is in the folders among them.
+   *
+   * @param paths each folder before its contents
+   * @throws IOException if {@code out} takes no more, or the engine's answer breaks off
+   */
+  public void copyOut(String container, Set<String> paths, OutputStream out) throws IOException {
+    List<IOException> failed = new ArrayList<>();
+    readLayer(
+        container,
+        reader -> {
+          try {
+            reader.copy(paths, out);
+          } catch (IOException e) {
+            failed.add(e);
+          }
         });
+    if (!failed.isEmpty()) {
+      throw failed.get(0);
+    }
+  }
+
+  private void readLayer(String container, Consumer<LayerReader> read) {
+    Names.container(container);
+    Message action = Message.of("action-inspect-container", container);
+    EngineVersion version = connection.open(action).version();
+    connection.askApart(
+        action,
+        LAYER_PATIENCE,
+        http -> {
+          read.accept(new LayerReader(http, version, container));
+          return true;
+        });
+  }
+
+  /** Unpacks a tar at its root. */
+  public void copyIn(String container, InputStream tar) {
+    act(
+        Message.of("action-change"),
+        container,
+        LAYER_PATIENCE,
+        client ->
+            client
+                .copyArchiveToContainerCmd(container)
+                .withTarInputStream(tar)
+                .withRemotePath("/")
+                .exec());
   }
 
   /** Returns the bytes of a file in one; 0 if it is no regular file, or not there. */
@@ -341,6 +383,6 @@ public final class ContainerApi {
     Names.container(container);
     return connection.askOn(
         Message.of("action-inspect-container", container),
-        opened -> new LayerReader(opened, container).size(path));
+        opened -> new LayerReader(opened.http(), opened.version(), container).size(path));
   }
 }

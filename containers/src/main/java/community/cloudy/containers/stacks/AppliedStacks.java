@@ -265,6 +265,15 @@ final class AppliedStacks {
         : run;
   }
 
+  /** Returns the same, or the files' model if it was adopted and never applied. */
+  Yaml.Fields runOrAdopted(String name, Journal journal) {
+    Yaml.Fields run = run(name, journal);
+    int version = newest(name, journal);
+    return run.fields().isEmpty() && store.versions(name).numbers().contains(version)
+        ? placed(name, version)
+        : run;
+  }
+
   static StackException neverApplied(String name) {
     return new StackException(Code.CONFLICT, Message.of("stack-never-applied", name));
   }

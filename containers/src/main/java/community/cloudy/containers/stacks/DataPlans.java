@@ -32,13 +32,8 @@ record DataPlans(StackStore store, AppliedStacks applied, Engine engine) {
             || writable.haveOtherOwners(files, version);
     Map<String, List<Mount>> mounts =
         DataFacts.mountsOf(engine, engine.containers().list(Map.of(ComposeLabels.PROJECT, name)));
-    Yaml.Fields run = applied.run(name, journal);
-    if (mounts.isEmpty()
-        && run.fields().isEmpty()
-        && store.versions(name).numbers().contains(version)) {
-      // It was adopted, never applied, and taken down since.
-      run = applied.placed(name, version);
-    }
+    Yaml.Fields run =
+        mounts.isEmpty() ? applied.runOrAdopted(name, journal) : applied.run(name, journal);
     return DataPlan.of(name, run, facts(name, folder.path(), hasData, mounts, LinkedFolders.NONE));
   }
 

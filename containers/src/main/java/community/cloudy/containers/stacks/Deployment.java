@@ -122,6 +122,7 @@ final class Deployment {
    * @param run what {@code project} has as its file
    * @param made of what the containers were made that are there
    * @param patience for what has no health check
+   * @param replacing is run before any container is replaced
    * @param starting is run just before containers start
    * @return the services whose work came to its end
    * @throws StackException if it does not become well
@@ -134,10 +135,12 @@ final class Deployment {
       Made made,
       Scope scope,
       Duration patience,
+      Runnable replacing,
       Runnable starting,
       Progress progress) {
     List<Container> there = projects.containers(project.name());
     if (!made.holds(there) || !spaces.areShared(there, run)) {
+      replacing.run();
       progress.report(Message.of("step-make"), 0, Progress.UNKNOWN);
       new StackNetworks(engine, project.name(), run).prepare(() -> down(project.name()));
       create(spaces.named(making, withoutWaiting(run)));

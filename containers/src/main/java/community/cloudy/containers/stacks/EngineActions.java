@@ -7,6 +7,7 @@ import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.Exchanges;
 import community.cloudy.containers.data.Moved;
 import community.cloudy.containers.data.Place;
+import community.cloudy.containers.data.ScaledVolumes;
 import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.lifecycle.Action;
@@ -17,6 +18,7 @@ import community.cloudy.containers.lifecycle.StackRecord;
 import community.cloudy.containers.lifecycle.Undo;
 import community.cloudy.containers.stacks.deploy.Kills;
 import community.cloudy.containers.stacks.deploy.StalePort;
+import community.cloudy.containers.tenants.TenantSandbox;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -115,7 +117,7 @@ final class EngineActions implements StackActions {
       case RECREATE -> recreate(context);
       case RUN_HOOK -> runtime.run(Objects.requireNonNull(record.undo().hook()));
       case UNDO_EXCHANGE -> undoExchange(record, progress);
-      case CONFIRM_EXCHANGE -> exchange(record).confirm();
+      case CONFIRM_EXCHANGE -> exchange(note(record)).confirm();
       case REVERT -> revert(record);
       case SWITCH_VOLUMES -> switchVolumes(record.operation());
       case DELETE -> delete(record.operation(), progress);
@@ -131,8 +133,7 @@ final class EngineActions implements StackActions {
     UpdateBackups backups = store.backups().orElseThrow();
     return record.operation().kind() == Operation.Kind.UPDATE
         ? backups.saveFailedUpdate(name, record.operation().backup(), progress)
-        : backups.saveFailedRestore(
-            name, Objects.requireNonNull(record.undo().exchange()).places(), progress);
+        : backups.saveFailedRestore(name, note(record).places(), progress);
   }
 
   private boolean start(Context context) {
@@ -160,11 +161,15 @@ final class EngineActions implements StackActions {
     }
     writeFiles(version, saving.restoresFolder());
     if (context.record().up()) {
+      saving.containerFiles().ifPresent(any -> runtime.down(context.progress()));
       runtime.bringUp(
           version,
           saving.builds() && !context.record().operation().has(Flag.STARTED),
           saving.isUrgent(),
-          context.starting(),
+          () -> {
+            saving.containerFiles().ifPresent(this::fillContainers);
+            context.starting().run();
+          },
           context.progress());
       saving.verify();
       if (context.saving().isEmpty()
@@ -173,6 +178,12 @@ final class EngineActions implements StackActions {
       }
     }
     noteOutcome(version, "applied");
+  }
+
+  /** A tenant's files count against their quota only once the layers are on their disk. */
+  private void fillContainers(Runnable fill) {
+    applied.sandbox(name).ifPresent(TenantSandbox::beforeStart);
+    fill.run();
   }
 
   private void writeFiles(int version, boolean folderRestored) {
@@ -193,15 +204,21 @@ final class EngineActions implements StackActions {
   }
 
   private void undoExchange(StackRecord record, Progress progress) {
-    Optional<Exchanges.Partial> recovery = record.recovery();
-    exchange(record).undo(recovery.map(Exchanges.Partial::places).orElse(List.of()));
+    Exchanges.Note note = note(record);
+    Optional<Exchanges.Partial> recovery = record.recovery().map(any -> note.partial());
+    exchange(note).undo(recovery.map(Exchanges.Partial::places).orElse(List.of()));
     recovery.ifPresent(it -> store.backups().orElseThrow().recover(name, it, progress));
   }
 
-  private Exchanges exchange(StackRecord record) {
+  private Exchanges.Note note(StackRecord record) {
+    return ScaledVolumes.follow(
+        engine, store.lastRun(name), Objects.requireNonNull(record.undo().exchange()));
+  }
+
+  private Exchanges exchange(Exchanges.Note note) {
     // The helper container of a killed agent may still be moving files.
     Carrier.sweep(engine);
-    return Exchanges.of(engine, Objects.requireNonNull(record.undo().exchange()));
+    return Exchanges.of(engine, note);
   }
 
   private void revert(StackRecord record) {

@@ -9,19 +9,25 @@ import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.lifecycle.StackRecord;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Knows which stacks have data in a container's {@link WritableLayer}, as {@code SERVICE:FOLDER},
- * and keeps those containers until the owner has decided. Thread-safe.
+ * Knows which stacks seem to have their main data in a container's {@link WritableLayer}, as {@code
+ * SERVICE:FOLDER}, and keeps those containers until the owner has decided. Thread-safe.
  */
 public final class LayerData implements StackListener {
   private static final Logger log = LoggerFactory.getLogger(LayerData.class);
   private static final int MAX_PLACE = 200;
+
+  /** It names a file, and anybody may have written the label. */
+  private static final String INSTANCE = "[\\w.-]{1,128}";
 
   private final StackStore store;
   private final Engine engine;
@@ -45,6 +51,39 @@ public final class LayerData implements StackListener {
   /** Checks a stack's containers now, which takes seconds with large images. */
   public void check(String stack) {
     Set<String> unused = places(stack);
+    ReplacedContainers.deleteExpired(store);
+  }
+
+  /** Checks them too, and writes each one's files into {@code folder}, unless it has none. */
+  public void copy(String stack, Path folder) throws IOException {
+    Map<String, WritableLayer> layers = layers(stack);
+    found(stack).write(search(layers));
+    for (Map.Entry<String, WritableLayer> it : layers.entrySet()) {
+      ReplacedContainers.write(it.getValue(), folder.resolve(it.getKey() + ".tar"));
+    }
+  }
+
+  /** Returns the layers that have files and are not disposable, by {@link Container#instance}. */
+  Map<String, WritableLayer> layers(String stack) {
+    Set<String> disposable = disposable(stack).read();
+    Map<String, WritableLayer> layers = new TreeMap<>();
+    for (Container container : new Projects(engine).containers(stack)) {
+      try {
+        if (!disposable.contains(container.service()) && container.instance().matches(INSTANCE)) {
+          layers.put(container.instance(), WritableLayer.of(engine, container.id()));
+        }
+      } catch (EngineException e) {
+        if (e.code() == EngineException.Code.UNAVAILABLE
+            || e.code() == EngineException.Code.INTERRUPTED) {
+          throw e;
+        }
+        // It is gone, or Docker has lost its layer: then only a new container helps.
+        log.warn(
+            "writable layer not read container={} reason={}", container.name(), e.getMessage());
+      }
+    }
+    layers.values().removeIf(it -> it.paths().isEmpty());
+    return layers;
   }
 
   /** Refuses if removing the stack's containers would delete data. */
@@ -56,8 +95,8 @@ public final class LayerData implements StackListener {
   }
 
   /**
-   * Says that the services with such data may lose them, also in future; or takes all that back.
-   * Returns the services that may.
+   * Says that the services with such data, or all if none has any, may lose what they write outside
+   * their mounts, also in future; or takes all that back. Returns the services that may.
    */
   public Set<String> setDisposable(String stack, boolean disposable) {
     StackNames.check(stack);
@@ -67,7 +106,14 @@ public final class LayerData implements StackListener {
     Set<String> services = new TreeSet<>();
     if (disposable) {
       services.addAll(disposable(stack).read());
-      places(stack).forEach(place -> services.add(place.split(":", 2)[0]));
+      Set<String> places = places(stack);
+      new Projects(engine)
+          .containers(stack).stream()
+              .filter(
+                  it ->
+                      places.isEmpty()
+                          || places.stream().anyMatch(at -> at.startsWith(it.instance() + ":")))
+              .forEach(it -> services.add(it.service()));
       found(stack).write(Set.of());
     }
     disposable(stack).write(services);
@@ -87,7 +133,7 @@ public final class LayerData implements StackListener {
     Set<String> places = found(stack).read();
     try {
       if (store.exists(stack) && !store.journal(stack).trial()) {
-        places = search(stack);
+        places = search(layers(stack));
         found(stack).write(places);
       }
     } catch (IOException | EngineException | StackException e) {
@@ -96,18 +142,13 @@ public final class LayerData implements StackListener {
     return places;
   }
 
-  private Set<String> search(String stack) throws IOException {
-    Set<String> disposable = disposable(stack).read();
+  private Set<String> search(Map<String, WritableLayer> layers) throws IOException {
     Set<String> places = new TreeSet<>();
-    for (Container container : new Projects(engine).containers(stack)) {
-      String service = container.service();
-      if (!disposable.contains(service)) {
-        new WritableLayer(engine, container.id(), store.work())
-            .dataFolder()
-            .ifPresent(
-                folder ->
-                    places.add(service + ":" + Printable.cut(Printable.plain(folder), MAX_PLACE)));
-      }
+    for (Map.Entry<String, WritableLayer> it : layers.entrySet()) {
+      it.getValue()
+          .dataFolder(store.work())
+          .map(folder -> Printable.cut(Printable.plain(folder), MAX_PLACE))
+          .ifPresent(folder -> places.add(it.getKey() + ":" + folder));
     }
     return places;
   }

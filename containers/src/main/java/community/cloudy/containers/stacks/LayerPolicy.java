@@ -1,9 +1,9 @@
 package community.cloudy.containers.stacks;
 
-/** What a request does about data that are inside the containers which it removes or replaces. */
+/** What a request does if the containers that it removes seem to hold the app's main data. */
 enum LayerPolicy {
-  /** It is refused if there are any. */
+  /** It is refused. */
   PROTECT,
-  /** They are lost: by a failover, an undo, or a removal with the data. */
+  /** It goes on, as a failover, an undo and a removal with the data must. */
   DISCARD
 }

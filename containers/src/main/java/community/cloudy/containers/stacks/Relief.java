@@ -7,6 +7,7 @@ import community.cloudy.containers.engine.ContainerHealth;
 import community.cloudy.containers.lifecycle.Hold;
 import community.cloudy.containers.stacks.StackQueue.Turn;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -48,10 +49,15 @@ public final class Relief {
           new Obstacle(
               "%s was not deployed by this node as a Compose stack.".formatted(name), true));
     }
-    return Obstacles.of(
-        applied.run(name, journal),
-        stacks.dataPlan(name),
-        Obstacles.notSupplied(addresses, stacks.appliedFiles(name)));
+    List<Obstacle> found =
+        new ArrayList<>(
+            Obstacles.of(
+                applied.run(name, journal),
+                stacks.dataPlan(name),
+                Obstacles.notSupplied(addresses, stacks.appliedFiles(name))));
+    applied.layers().check(name);
+    applied.layers().problem(name).ifPresent(it -> found.add(new Obstacle(it.toString(), true)));
+    return found;
   }
 
   /**
@@ -97,9 +103,14 @@ public final class Relief {
   /** Takes a stack down, and tells {@code reason} to whoever would start it. */
   public void hold(String name, String reason) {
     boolean unused = answer(name, Optional.of(reason));
+    // Two nodes must never both run it.
+    takeDown(name);
+  }
+
+  /** Takes a stack down without asking about data inside its containers, which are saved. */
+  public void takeDown(String name) {
     if (stacks.keeps(name)
         && (controllers.of(name).record().up() || !applied.containers(name).isEmpty())) {
-      // Two nodes must never both run it.
       stacks.down(name, LayerPolicy.DISCARD, Progress.NONE);
     }
   }

@@ -1,6 +1,7 @@
 package community.cloudy.containers.stacks;
 
 import community.cloudy.containers.policy.Yaml;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -81,6 +82,16 @@ public interface Saving {
   /** Tells whether those data include the stack's folder, with the files that the app writes. */
   default boolean restoresFolder() {
     return false;
+  }
+
+  /** Returns when the backup was made that it restores; empty for a replica. */
+  default Optional<Instant> backupTime() {
+    return Optional.empty();
+  }
+
+  /** Returns what puts saved files into the containers, which must be new and not yet started. */
+  default Optional<Runnable> containerFiles() {
+    return Optional.empty();
   }
 
   /** Is called when the change has succeeded. */

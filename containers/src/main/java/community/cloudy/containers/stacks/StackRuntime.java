@@ -6,6 +6,9 @@ import community.cloudy.containers.Progress;
 import community.cloudy.containers.compose.CommonForm;
 import community.cloudy.containers.data.DataEntry;
 import community.cloudy.containers.data.Moved;
+import community.cloudy.containers.data.ScaledVolumes;
+import community.cloudy.containers.data.UnnamedVolumes;
+import community.cloudy.containers.data.WritableLayer;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.ContainerApi;
@@ -13,6 +16,7 @@ import community.cloudy.containers.engine.ContainerState;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.ExecResult;
+import community.cloudy.containers.lifecycle.Operation;
 import community.cloudy.containers.lifecycle.Undo;
 import community.cloudy.containers.policy.Scope;
 import community.cloudy.containers.policy.Yaml;
@@ -24,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -109,9 +114,29 @@ record StackRuntime(String name, StackStore store, AppliedStacks applied, Engine
             new Made(store.made(name), engine, run),
             scope,
             patience,
+            () -> keepLayers(progress),
             gate,
             progress));
     healthy(run);
+  }
+
+  /** Comes before containers are removed or replaced, and stops them if they have such files. */
+  private void keepLayers(Progress progress) {
+    Journal journal = store.journal(name);
+    Operation operation = journal.state().operation();
+    boolean deletesData =
+        operation.kind() == Operation.Kind.REMOVE && !operation.has(Operation.Flag.KEEPS_DATA);
+    if (journal.trial() || journal.swarm() || deletesData) {
+      return;
+    }
+    Map<String, WritableLayer> layers = applied.layers().layers(name);
+    if (!layers.isEmpty() && applied.isRunning(name)) {
+      stop(progress);
+      layers = applied.layers().layers(name);
+    }
+    if (!layers.isEmpty()) {
+      ReplacedContainers.save(store, name, layers, progress);
+    }
   }
 
   private Deployment startingDeployment() {
@@ -171,6 +196,7 @@ record StackRuntime(String name, StackStore store, AppliedStacks applied, Engine
   }
 
   private void beforeStart() {
+    ScaledVolumes.fill(engine, name, store.lastRun(name));
     if (store.journal(name).trial()) {
       requireConfined();
     }
@@ -331,9 +357,17 @@ record StackRuntime(String name, StackStore store, AppliedStacks applied, Engine
     noteImages();
     Journal journal = store.journal(name);
     progress.report(Message.of("step-stop"), 0, Progress.UNKNOWN);
+    boolean isMade = applied.isMade(name, journal);
+    if (!journal.swarm()) {
+      UnnamedVolumes.declared(engine, name, applied.runOrAdopted(name, journal))
+          .ifPresent(run -> store.writeRun(name, run));
+      // A program may write its files only as it ends.
+      stop(progress);
+      keepLayers(progress);
+    }
     if (journal.swarm()) {
       applied.swarm().remove(name);
-    } else if (applied.isMade(name, journal)) {
+    } else if (isMade) {
       stoppingDeployment(journal)
           .down(
               applied.running(name, journal),

@@ -116,7 +116,7 @@ final class AppLifecycleIT {
           .contains("seed", "./deep/out", "/etc/passwd", "deeper/more 89e8 33 34");
     }
     SavedStack saved = first.backups().create(id, "asked", Progress.NONE);
-    assertThat(first.backups().manifest(saved.id()).data()).hasSize(volumes.size());
+    assertThat(SavingNode.mounts(first.backups().manifest(saved.id()))).hasSize(volumes.size());
     assertAllIsWell(first, id);
     first.stacks().remove(id, false, Progress.NONE);
 

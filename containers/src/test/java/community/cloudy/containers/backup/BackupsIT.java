@@ -236,7 +236,7 @@ final class BackupsIT {
     List<String> ids = backups.list().stream().map(SavedStack::id).toList();
     assertThat(ids).hasSize(3).contains(first.id(), "small_20230103T000000Z");
     assertThat(backups.manifest(ids.get(0)).reason()).isEqualTo("before update");
-    assertThat(backups.manifest(ids.get(0)).data()).hasSize(1);
+    assertThat(SavingNode.mounts(backups.manifest(ids.get(0)))).hasSize(1);
     try (Archive archive = Archive.open(node.saved().resolve(ids.get(0) + ".zip"))) {
       byte[] compose = archive.files().content().get(StackFiles.COMPOSE);
       assertThat(new String(compose, StandardCharsets.UTF_8)).contains("MARK: two");

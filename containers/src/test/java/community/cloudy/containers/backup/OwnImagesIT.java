@@ -142,7 +142,7 @@ final class OwnImagesIT {
               now.made(),
               now.reason(),
               now.files(),
-              now.data(),
+              List.of(),
               now.images(),
               StackFiles.COMPOSE,
               List.of(),

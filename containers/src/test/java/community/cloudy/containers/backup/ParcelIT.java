@@ -295,14 +295,15 @@ final class ParcelIT {
         """;
     create(StackFiles.of(compose).with("app.yaml", app));
     String backup = node.backups().create("wiki", "asked", Progress.NONE).id();
-    assertThat(node.backups().manifest(backup).data()).hasSize(1);
+    assertThat(SavingNode.mounts(node.backups().manifest(backup))).hasSize(1);
     in("wiki", "echo undumped > /db/rows");
     node.stacks().relief().hold("wiki", "It is elsewhere.");
 
     here.start(here.pack("wiki", Progress.NONE), "wiki-attic", Progress.NONE);
 
     assertThat(in("wiki-attic", "cat /db/rows")).isEqualTo("undumped");
-    assertThat(node.backups().manifest(node.backups().setAside("wiki").id()).data()).hasSize(2);
+    assertThat(SavingNode.mounts(node.backups().manifest(node.backups().setAside("wiki").id())))
+        .hasSize(2);
     assertThatThrownBy(() -> node.stacks().up("wiki", Progress.NONE))
         .hasMessage("It is elsewhere.");
   }

@@ -247,7 +247,7 @@ final class RepositoryIT {
         .extracting(SavedStack::id)
         .containsExactlyInAnyOrder(young.id(), other.id());
     assertThat(backups.check(other.id(), Progress.NONE).stack()).isEqualTo("second");
-    assertThat(backups.check(young.id(), Progress.NONE).data()).hasSize(2);
+    assertThat(SavingNode.mounts(backups.check(young.id(), Progress.NONE))).hasSize(2);
     node.stacks().remove("second", false, Progress.NONE);
     Files.delete(data("small").resolve("photo"));
   }
@@ -358,7 +358,7 @@ final class RepositoryIT {
     SavedStack next = save("small");
 
     assertThat(backups.integrity().report().damagedAt()).isPresent();
-    assertThat(backups.check(next.id(), Progress.NONE).data()).hasSize(2);
+    assertThat(SavingNode.mounts(backups.check(next.id(), Progress.NONE))).hasSize(2);
   }
 
   @Test
@@ -390,7 +390,7 @@ final class RepositoryIT {
         assertThat(files).noneMatch(file -> file.toString().contains("-tmp-"));
       }
       assertThat(small.list()).containsExactly(saved);
-      assertThat(small.check(saved.id(), Progress.NONE).data()).hasSize(2);
+      assertThat(SavingNode.mounts(small.check(saved.id(), Progress.NONE))).hasSize(2);
       assertThat(node.stacks().get("small").up()).isTrue();
     } finally {
       run(data("small"), "rm -f film");

@@ -149,6 +149,11 @@ record SavingNode(Dockerd dockerd, Engine engine, Stacks stacks, Backups backups
     return stacks(folder, dockerd, engine);
   }
 
+  /** Returns a backup's data without what the containers wrote outside their mounts. */
+  static List<Manifest.Data> mounts(Manifest manifest) {
+    return manifest.data().stream().filter(it -> !ContainerFiles.isPart(it)).toList();
+  }
+
   @Override
   public void close() throws IOException {
     engine.close();

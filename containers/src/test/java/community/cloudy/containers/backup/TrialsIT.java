@@ -112,7 +112,9 @@ final class TrialsIT {
               now.made(),
               now.reason(),
               now.files(),
-              List.of(new Manifest.Data(data.part(), data.volume(), "", data.root(), "", moved)),
+              List.of(
+                  new Manifest.Data(data.part(), data.volume(), "", data.root(), "", moved),
+                  now.data().get(1)),
               now.images(),
               now.composeFile(),
               now.leftOut(),
