@@ -1257,11 +1257,14 @@ export interface Refusals {
   variables: StackVariable[];
   /** How the stack will differ from its files, one sentence each. */
   notes: string[];
+  notes_said?: SaidValue[];
   /** Why it could not be private, if so. */
   not_private?: string;
   not_private_said?: Said;
   /** Whether it has a web port, for which a private stack needs the reverse proxy. */
   has_site: boolean;
+  /** The files that were changed both in the request and on the node. */
+  conflicts: string[];
 }
 
 export interface RefusedPlugin {

@@ -2,6 +2,7 @@
 import { useRef, useState } from 'preact/hooks';
 import { call, path } from '../api';
 import { plain } from '../plain';
+import { said } from '../said';
 import { useMay } from '../session';
 import type { Refusals as Plan, StackAsk as Asked } from '../types';
 import { Field } from '../ui';
@@ -70,9 +71,9 @@ export function Decision({ plan, answers, setAnswers }: ReturnType<typeof useChe
         allowed={answers.allow}
         change={(allow) => setAnswers({ ...answers, allow })}
       />
-      {plan.notes.map((note) => (
+      {plan.notes.map((note, at) => (
         <p class="dim" key={note}>
-          {plain(note)}
+          {said(note, plan.notes_said?.[at]?.said)}
         </p>
       ))}
     </>

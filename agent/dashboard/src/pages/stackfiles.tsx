@@ -71,16 +71,18 @@ function EditorForm({ name, files, busy }: { name: string; files: StackFile[]; b
     paths.find((one) => /^(docker-)?compose\.ya?ml$/.test(one)) ?? paths[0],
   );
   const [edits, setEdits] = useState<Record<string, string>>({});
+  const [force, setForce] = useState(false);
   const decision = useCheck();
-  const { plan, check } = decision;
+  const { plan, check, last } = decision;
   if (shown === undefined) return null;
-  const wanted = { ...saved, ...edits };
+  // The app may have written to its other files since they were loaded.
+  const wanted = Object.fromEntries(paths.map((one) => [one, edits[one] ?? saved[one]!]));
   const text = wanted[shown] ?? '';
   const changed = paths.some((one) => wanted[one] !== saved[one]);
   const save = async () => {
     const answers = await check(name, wanted);
-    if (answers) {
-      await begin('PUT', path`/v1/stacks/${name}`, { files: wanted, ...answers });
+    if (answers && (force || last.current?.conflicts.length === 0)) {
+      await begin('PUT', path`/v1/stacks/${name}`, { files: wanted, ...answers, force });
     }
   };
   return (
@@ -104,6 +106,14 @@ function EditorForm({ name, files, busy }: { name: string; files: StackFile[]; b
       />
       <Refusals found={plan?.refusals} files={wanted} />
       <Decision {...decision} />
+      <label class="tick">
+        <input
+          type="checkbox"
+          checked={force}
+          onChange={(event) => setForce(event.currentTarget.checked)}
+        />
+        {t.force}
+      </label>
       <div class="row end">
         <Button onClick={() => check(name, wanted)}>{t.check}</Button>
         <Button kind="primary" disabled={busy || !changed} onClick={save}>

@@ -242,7 +242,10 @@ final class AppCommand extends StackActions implements Runnable {
       @Mixin FieldOptions values,
       @Option(names = "--no-backup", description = "Skips the backup before the change.")
           boolean noBackup,
-      @Option(names = "--force", description = "Also overwrites files that you edited.")
+      @Option(
+              names = "--force",
+              description =
+                  "Also overwrites files that you edited, and lets a new image start without its old data.")
           boolean force,
       @Option(names = "--allow", paramLabel = "EXCEPTION", description = ALLOW)
           @Nullable List<String> exceptions) {

@@ -31,6 +31,8 @@ import picocli.CommandLine.Spec;
 final class StackCommand extends StackActions implements Runnable {
   static final String PATH = "/v1/stacks";
   private static final String NO_BACKUP = "Skips the backup before the change.";
+  private static final String FORCE =
+      "Overwrites files that were also changed on the node, and lets a new image start without its old data.";
   private static final String SWARM = "Runs it on all nodes of the Swarm that this one manages.";
   private static final String NOT_ALLOWED = "This stack is not allowed on this node.";
 
@@ -190,9 +192,12 @@ final class StackCommand extends StackActions implements Runnable {
       description = "Updates a stack's files. Rolls back if it does not become healthy.")
   void update(
       @Mixin StackFileOptions files,
-      @Option(names = "--no-backup", description = NO_BACKUP) boolean noBackup) {
+      @Option(names = "--no-backup", description = NO_BACKUP) boolean noBackup,
+      @Option(names = "--force", description = FORCE) boolean force,
+      @Option(names = "--dry-run", description = "Only shows what would be overwritten or refused.")
+          boolean dryRun) {
     String name = files.name();
-    ObjectNode body = read(files, false, false).put("backup", !noBackup);
+    ObjectNode body = forced(read(files, false, false).put("backup", !noBackup), force);
     if (files.source().filter(it -> it.toUpload() > 0).isPresent()) {
       throw new CliException(
           Cloudy.FAILED,
@@ -200,6 +205,14 @@ final class StackCommand extends StackActions implements Runnable {
               + " stack's data. Copy them into its folder (cloudy stack ls), then: cloudy stack"
               + " apply "
               + name);
+    }
+    if (dryRun) {
+      JsonNode plan = printed(plan(name, body));
+      if (!force && !plan.path("conflicts").isEmpty()) {
+        throw new CliException(Cloudy.FAILED, "The update would be refused.");
+      }
+      cloudy.say("Nothing was changed.");
+      return;
     }
     decided(
         name,
@@ -209,12 +222,19 @@ final class StackCommand extends StackActions implements Runnable {
                 cloudy.client().put(path(name), body), "The stack " + name + " is changed" + DOWN));
   }
 
+  private static ObjectNode forced(ObjectNode body, boolean force) {
+    return force ? body.put("force", true) : body;
+  }
+
   @Command(name = "validate", description = "Checks a stack against this node's policy.")
   void validate(
       @Mixin StackFileOptions files,
       @Option(names = "--swarm", description = SWARM) boolean swarm) {
-    String name = files.name();
-    JsonNode answer = plan(name, read(files, swarm, true));
+    JsonNode unused = printed(plan(files.name(), read(files, swarm, true)));
+  }
+
+  /** Prints a plan, and fails unless the policy allows it. */
+  private JsonNode printed(JsonNode answer) {
     if (cloudy.wantsJson()) {
       cloudy.printJson(answer);
     } else {
@@ -223,6 +243,7 @@ final class StackCommand extends StackActions implements Runnable {
     if (!answer.path("allowed").asBoolean()) {
       throw new CliException(Cloudy.FAILED, NOT_ALLOWED);
     }
+    return answer;
   }
 
   @Command(name = "up", description = "Starts a stack and keeps it running.")
@@ -314,8 +335,9 @@ final class StackCommand extends StackActions implements Runnable {
               paramLabel = "FILE",
               description = "From now on, merges these files of its folder. May be repeated.")
           @Nullable List<String> files,
-      @Option(names = "--no-backup", description = NO_BACKUP) boolean noBackup) {
-    ObjectNode body = Json.object().put("backup", !noBackup);
+      @Option(names = "--no-backup", description = NO_BACKUP) boolean noBackup,
+      @Option(names = "--force", description = FORCE) boolean force) {
+    ObjectNode body = forced(Json.object().put("backup", !noBackup), force);
     if (files != null) {
       files.forEach(
           file -> body.withArray("/compose_files").add(Path.of(file).normalize().toString()));

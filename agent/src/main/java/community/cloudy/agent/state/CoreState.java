@@ -113,6 +113,7 @@ final class CoreState {
           decision("run.yaml", LINES),
           decision("volumes", LINES),
           decision("written", LINES),
+          decision("uploaded", LINES),
           decision("volumes.lost", LINES),
           decision("layers.disposable", LINES),
           decision("versions", UNCHECKED),

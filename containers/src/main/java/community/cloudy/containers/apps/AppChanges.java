@@ -215,7 +215,12 @@ record AppChanges(
           Code.CONFLICT,
           Message.of("app-downgrade", stack, installed.app().version(), app.version()));
     }
-    refuseEdited(stack, installed.edited(offer.folder(), now), now, request.force());
+    // The update itself compares the files that the app may write.
+    List<String> edited =
+        installed.edited(offer.folder(), now).stream()
+            .filter(stacks.storage().writableFiles(stack).negate())
+            .toList();
+    refuseEdited(stack, edited, now, request.force());
     Installation filled =
         Form.refill(offer.folder(), now, request.values(), free(installed, now), random);
     return files(stack, offer, filled, now);
@@ -272,7 +277,7 @@ record AppChanges(
     Map<String, byte[]> next = isClosed ? AppClaim.onLoopback(app, files) : files;
     stacks.update(
         request.stack(),
-        wanted(next, request.allow()),
+        wanted(next, request.allow()).forced(request.force()),
         Optional.of(before.hash()),
         request.by(),
         saving,

@@ -4,6 +4,7 @@ import community.cloudy.containers.HostFiles;
 import community.cloudy.containers.engine.Engine;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 
@@ -73,6 +74,18 @@ public final class HostWrites {
           "--remove-destination",
           "--target-directory=" + carrier.within(1, ""),
           "--");
+    }
+  }
+
+  /** Tells whether anything in a place that exists has changed since then. */
+  public static boolean hasChangedSince(Engine engine, Place place, Instant time)
+      throws IOException {
+    String since = "@%d.%09d".formatted(time.getEpochSecond(), time.getNano());
+    try (Carrier carrier = Carrier.at(engine, List.of(place))) {
+      String root = carrier.within(0, "");
+      return !carrier
+          .run("find", root, "-ignore_readdir_race", "-newermt", since, "-print", "-quit")
+          .isEmpty();
     }
   }
 

@@ -44,7 +44,8 @@ record NewVersions(
         resolved.variables(),
         notes,
         resolved.run().flatMap(it -> PrivateSites.refusal(it, swarm)),
-        resolved.run().filter(it -> !PrivateSites.services(it).isEmpty()).isPresent());
+        resolved.run().filter(it -> !PrivateSites.services(it).isEmpty()).isPresent(),
+        List.of());
   }
 
   /** Resolves the folder with {@code files} laid over it. */

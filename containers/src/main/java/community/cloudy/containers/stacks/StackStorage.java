@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** The folders and disks of stacks, as backups and restores need them. */
@@ -145,6 +146,11 @@ public final class StackStorage {
     if (loss.isPresent()) {
       throw new StackException(Code.CONFLICT, loss.get());
     }
+  }
+
+  /** Tells which files in a stack's folder its containers may write. */
+  public Predicate<String> writableFiles(String name) {
+    return new UploadedFiles(name, store).mayBeWritten();
   }
 
   /** Returns what notices data that are in a container instead of a volume. */

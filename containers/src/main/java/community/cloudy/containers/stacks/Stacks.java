@@ -231,7 +231,10 @@ public final class Stacks {
             throw new StackException(Code.CONFLICT, Message.of("stack-changed-meanwhile", name));
           }
           wishes.allowing(
-              name, wanted, by, files -> updates.update(name, files, by, saving, progress));
+              name,
+              wanted,
+              by,
+              files -> updates.update(name, files, wanted.force(), by, saving, progress));
           log.info("stack updated name={} by={}", name, by);
         });
   }

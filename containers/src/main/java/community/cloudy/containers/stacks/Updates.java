@@ -5,6 +5,7 @@ import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.data.DataEntry;
 import community.cloudy.containers.data.DataPlan;
+import community.cloudy.containers.data.DeclaredMounts;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.Engine;
@@ -25,10 +26,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Turns a request's files into a version, and has the stack's controller apply it. */
 final class Updates {
@@ -81,6 +82,7 @@ final class Updates {
     }
     warnOfKeptVolumes(name, progress);
     change(name, beside.orElse(journal), files, resolved, by, Saving.NONE, progress);
+    new UploadedFiles(name, store).note(files);
   }
 
   /** A database in them knows only the passwords of the stack that was removed. */
@@ -145,14 +147,27 @@ final class Updates {
     return new PolicyException(newVersions.resolveSaved(name, journal, files).refusals());
   }
 
-  void update(String name, StackFiles files, String by, Saving saving, Progress progress) {
+  void update(
+      String name, StackFiles given, boolean force, String by, Saving saving, Progress progress) {
+    UploadedFiles uploaded = new UploadedFiles(name, store);
+    UploadedFiles.Merge merge = uploaded.merge(given);
+    StackFiles files = merge.written();
+    requireNoData(name, files);
+    if (!force) {
+      merge.requireNoConflict();
+    }
+    if (!merge.kept().isEmpty()) {
+      progress.note(Message.of("files-kept", String.join(", ", merge.kept())).toString());
+    }
     store
         .journal(name)
         .adopted()
         .ifPresent(it -> new ProjectFolder(name, it).requireAccepts(files));
-    requireNoData(name, files);
-    if (!files.content().isEmpty()
-        || !beyondVersions(name, store.journal(name).applied()).isEmpty()) {
+    int applied = store.journal(name).applied();
+    // If only files that the app may write have changed, those are what the owner applies.
+    if (!given.content().isEmpty()
+        || !beyondVersions(name, applied).isEmpty()
+        || new WritableFiles(name, store).areOthersChanged(applied)) {
       keepWhatTheAppWrote(name, files.content().keySet(), by);
     }
     Journal journal = store.journal(name);
@@ -163,8 +178,33 @@ final class Updates {
         files,
         false,
         by,
-        saving,
+        force ? saving : keepingData(name, saving),
         progress);
+    uploaded.note(files);
+  }
+
+  /** Has an update taken back if a new image starts without the old data. */
+  private Saving keepingData(String name, Saving saving) {
+    Journal journal = store.journal(name);
+    if (journal.applied() == 0 || journal.swarm()) {
+      return saving;
+    }
+    // An adopted stack has run by other hands.
+    Yaml.Fields last = store.lastRun(name);
+    Yaml.Fields before = last.fields().isEmpty() ? stacks.placed(name, journal.applied()) : last;
+    Runnable check =
+        () -> {
+          StackRecord now = store.journal(name).state();
+          List<String> old =
+              store.versions(name).images(now.applied()).stream().map(ImagePin::id).toList();
+          new AbandonedData(engine, name, before, store.lastRun(name))
+              .requireNone(
+                  store.versions(name).images(now.intended()).stream()
+                      .filter(it -> !old.contains(it.id()))
+                      .map(ImagePin::service)
+                      .collect(Collectors.toSet()));
+        };
+    return new CheckedSaving(saving, saving.keepsImages(), backup -> {}, check);
   }
 
   /** Changes it to files that are {@code saved} ones, of a backup or a replica, or new ones. */
@@ -198,6 +238,8 @@ final class Updates {
         () -> {
           if (saving.restores()) {
             resolved.run().ifPresent(it -> new StackNetworks(engine, name, it).requireExternal());
+          } else {
+            resolved.run().ifPresent(it -> requireSameDevices(name, it));
           }
           resolved.run().ifPresent(saving::judged);
           // The app's own files come with its data.
@@ -218,6 +260,23 @@ final class Updates {
               saving,
               progress);
         });
+  }
+
+  /** Compose 1 would advise deleting such a volume, and Compose 2 would go on using it. */
+  private void requireSameDevices(String name, Yaml.Fields run) {
+    for (DeclaredMounts.DeclaredVolume it : new DeclaredMounts(run).volumes(name)) {
+      Optional<Path> wanted = DeclaredMounts.device(it.options());
+      if (wanted.isPresent()
+          && engine
+              .volumes()
+              .find(it.name())
+              .filter(there -> !DeclaredMounts.device(there.options()).equals(wanted))
+              .isPresent()) {
+        throw new StackException(
+            RefusedException.Code.CONFLICT,
+            Message.of("volume-device-changed", it.key(), wanted.get()));
+      }
+    }
   }
 
   private VersionImages images(String name) {
@@ -248,7 +307,7 @@ final class Updates {
                   pins,
                   by);
           controllers.runtime(name).fetch(version, progress);
-          return applying(name, journal, version, Set.of(), saving, progress);
+          return applying(name, journal, version, Set.of(), keepingData(name, saving), progress);
         });
   }
 
@@ -391,13 +450,14 @@ final class Updates {
   }
 
   void apply(String name, String by, Saving saving, Progress progress) {
-    update(name, new StackFiles(new TreeMap<>()), by, saving, progress);
+    update(name, StackFiles.NONE, false, by, saving, progress);
   }
 
   void rollback(String name, int version, Saving saving, Progress progress) {
     int applied = store.journal(name).applied();
     try {
       run(name, progress, () -> rollingBack(name, version, saving, progress));
+      new UploadedFiles(name, store).forget();
     } catch (StackException e) {
       throw namingBackup(e, name, version, applied);
     }

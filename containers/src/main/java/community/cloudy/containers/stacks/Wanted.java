@@ -15,6 +15,8 @@ import java.util.Optional;
  * @param upload the SHA-256 of what a new one's folder begins with, which {@link Uploads} has
  * @param composeFiles those to merge, in order, as with {@code -f}; if empty, a new stack has those
  *     that Compose would find, and another keeps its own
+ * @param force whether an update overwrites files that both sides have changed, and stays if its
+ *     new image starts without the old data
  */
 public record Wanted(
     StackFiles files,
@@ -22,13 +24,29 @@ public record Wanted(
     List<Grant> allow,
     boolean swarm,
     Optional<String> upload,
-    List<String> composeFiles) {
+    List<String> composeFiles,
+    boolean force) {
   /** Copies what could change. */
   public Wanted {
     variables = Map.copyOf(variables);
     allow = List.copyOf(allow);
     composeFiles = List.copyOf(composeFiles);
     composeFiles.forEach(StackFiles::checkPath);
+  }
+
+  /** Returns what is wanted without force. */
+  public Wanted(
+      StackFiles files,
+      Map<String, String> variables,
+      List<Grant> allow,
+      boolean swarm,
+      Optional<String> upload,
+      List<String> composeFiles) {
+    this(files, variables, allow, swarm, upload, composeFiles, false);
+  }
+
+  public Wanted forced(boolean wanted) {
+    return new Wanted(files, variables, allow, swarm, upload, composeFiles, wanted);
   }
 
   /** Returns what is wanted without a choice of Compose files. */

@@ -26,7 +26,10 @@ final class Wishes {
   /** Says what would become of it; nothing is changed. */
   Plan plan(String name, Wanted wanted) {
     Exceptions all = allowed(name, wanted.allow(), "nobody").and(store.exceptions(StackNames.ALL));
-    return updates.newVersions().plan(name, files(name, wanted), all, wanted.swarm());
+    UploadedFiles uploaded = new UploadedFiles(name, store);
+    UploadedFiles.Merge merge = uploaded.merge(files(name, wanted));
+    Plan plan = updates.newVersions().plan(name, merge.written(), all, wanted.swarm());
+    return store.exists(name) ? plan.ofUpdate(uploaded.preview(merge), merge.conflicts()) : plan;
   }
 
   /**

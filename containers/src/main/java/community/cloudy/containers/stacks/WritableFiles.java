@@ -58,11 +58,26 @@ record WritableFiles(String name, StackStore store) {
     return Files.exists(noted().file()) || (version != 0 && !changed(version).isEmpty());
   }
 
+  /** Tells whether a version's other files, which only the owner writes, differ in the folder. */
+  boolean areOthersChanged(int version) {
+    if (version == 0) {
+      return false;
+    }
+    StackFiles others = store.versions(name).files(version).only(appFiles(version).negate());
+    return others.content().entrySet().stream()
+        .filter(it -> fitsVersion(folder().path().resolve(it.getKey())))
+        .anyMatch(it -> !Arrays.equals(it.getValue(), folder().read(it.getKey()).orElse(null)));
+  }
+
   /** Remembers that the app writes these, which no comparison shows once a version has them. */
   void noteWritten(Set<String> files) {
     Set<String> all = new TreeSet<>(noted().read());
     all.addAll(files);
     noted().write(all);
+  }
+
+  boolean isNoted(String file) {
+    return noted().read().contains(file);
   }
 
   private LineFile noted() {
@@ -129,7 +144,7 @@ record WritableFiles(String name, StackStore store) {
     }
   }
 
-  private static boolean fitsVersion(Path path) {
+  static boolean fitsVersion(Path path) {
     return Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
         && Files.isReadable(path)
         && path.toFile().length() <= StackFiles.MAX_FILE;

@@ -19,10 +19,13 @@ record PlanJson(
     List<RefusalJson> refusals,
     @Doc("The policy exceptions that an admin can grant together.") List<StackAsk> asks,
     @Doc("Those that the files refer to.") List<StackVariable> variables,
-    @Doc("How the stack will differ from its files, one sentence each.") List<String> notes,
+    @Doc("How the stack will differ from its files, one sentence each.") @Sentence
+        List<String> notes,
     @Doc("Why it could not be private, if so.") @Sentence Optional<Message> notPrivate,
     @Doc("Whether it has a web port, for which a private stack needs the reverse proxy.")
-        boolean hasSite) {
+        boolean hasSite,
+    @Doc("The files that were changed both in the request and on the node.")
+        List<String> conflicts) {
   static PlanJson of(Plan plan) {
     return new PlanJson(
         plan.refusals().isEmpty(),
@@ -31,7 +34,8 @@ record PlanJson(
         plan.variables().stream().map(StackVariable::of).toList(),
         plan.notes().stream().map(Printable::of).toList(),
         plan.notPrivate(),
-        plan.hasSite());
+        plan.hasSite(),
+        plan.conflicts());
   }
 
   /** What an admin would allow with an exception. */

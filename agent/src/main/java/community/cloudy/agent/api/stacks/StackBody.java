@@ -50,6 +50,9 @@ record StackBody(
           + " the policy then allows the whole.";
   static final String REUSE =
       "Whether it may get the data and the access rule that a removed stack of its name has left; else that is the problem kept-data.";
+  static final String FORCE =
+      "Whether files that were also changed on the node are overwritten, and a new image may start"
+          + " on a new volume without its old data.";
   static final String BACKUP =
       "Whether its data are saved before, as containers.backups.before_update says; what cannot be"
           + " saved is not changed.";

@@ -22,6 +22,7 @@ import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.Stack;
+import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.containers.stacks.Version;
 import community.cloudy.containers.stacks.Wanted;
@@ -75,7 +76,9 @@ final class StacksEndpoint {
 
   @Doc(told = StackJson.class)
   record StackPut(
-      @Flat StackBody body, @Doc(value = StackBody.BACKUP, fallback = "true") boolean backup) {}
+      @Flat StackBody body,
+      @Doc(value = StackBody.BACKUP, fallback = "true") boolean backup,
+      @Doc(StackBody.FORCE) boolean force) {}
 
   record StackUp(
       @Doc("Whether to start although a disk that it last used is missing.") boolean withoutDisk) {}
@@ -95,7 +98,9 @@ final class StacksEndpoint {
       @Flat StackJson stack,
       @Doc("What applying its files will change.") @Sentence List<String> notes) {}
 
-  record StackApply(@Doc(value = StackBody.BACKUP, fallback = "true") boolean backup) {}
+  record StackApply(
+      @Doc(value = StackBody.BACKUP, fallback = "true") boolean backup,
+      @Doc(StackBody.FORCE) boolean force) {}
 
   record StackRollback(
       @Doc(min = 1, max = 1_000_000) int version,
@@ -255,7 +260,7 @@ final class StacksEndpoint {
   CompletableFuture<Reply> put(Call call) {
     String name = call.at("name");
     StackPut asked = call.body().as(StackPut.class);
-    Wanted wanted = asked.body().change(call.caller());
+    Wanted wanted = asked.body().change(call.caller()).forced(asked.force());
     String by = call.caller().signature();
     return engine
         .on(host -> host.stacks().get(name).hash())
@@ -394,14 +399,16 @@ final class StacksEndpoint {
   }
 
   CompletableFuture<Reply> apply(Call call) {
-    boolean backup = call.body().as(StackApply.class).backup();
+    StackApply asked = call.body().as(StackApply.class);
+    Wanted wanted = Wanted.of(StackFiles.NONE).forced(asked.force());
     String by = call.caller().signature();
     String name = name(call);
     return job(
         call,
         "stack.apply",
         name,
-        (stacks, p) -> stacks.apply(name, by, saving(name, backup, p), p));
+        (stacks, p) ->
+            stacks.update(name, wanted, Optional.empty(), by, saving(name, asked.backup(), p), p));
   }
 
   CompletableFuture<Reply> rollback(Call call) {
