@@ -234,7 +234,8 @@ function ofApp(check: Check, apps: Installed[], operator: boolean): Partial<Line
   const kind = check.code === 'backup-missed' ? 'backup' : 'stack';
   const app = apps.find((one) => one.managed && check.name === `${kind} ${one.name}`);
   if (!app) return {};
-  if (check.code === 'volume-missing') return {}; // No restart helps, and it has its own buttons.
+  // No restart helps, and these have their own buttons.
+  if (['volume-missing', 'backup-awaited'].includes(check.code)) return {};
   const way = (word: string, to: string, body?: unknown) =>
     operator ? (
       <Button onClick={() => begin('POST', to, body)}>{word}</Button>

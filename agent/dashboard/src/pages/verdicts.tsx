@@ -51,6 +51,7 @@ export function backupPress({ code, seen }: Check, again: Again): ComponentChild
           <Button onClick={accept}>{t.intended}</Button>
         </div>
       );
+    case 'backup-awaited':
     case 'volume-missing':
       return (
         <div class="row">

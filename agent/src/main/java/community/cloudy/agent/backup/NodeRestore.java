@@ -297,7 +297,7 @@ public final class NodeRestore {
       }
     }
     if (unpacked.withData().contains(stack) && !stacks.hasData(stack)) {
-      StackStorage.awaitData(stacks.root(), stack);
+      StackStorage.awaitData(stacks.root(), stack, false);
       awaiting.add(stack);
     }
   }

@@ -231,7 +231,8 @@ final class NeighbourRestore {
     try {
       renewal.ifPresent(it -> it.check(saved.node()));
       for (RestorePlan.Part part : plan.stacks()) {
-        StackStorage.awaitData(restore.newState().resolve("stacks"), part.name());
+        StackStorage.awaitData(
+            restore.newState().resolve("stacks"), part.name(), !plan.asOf().isEmpty());
       }
       service.without(
           () -> {

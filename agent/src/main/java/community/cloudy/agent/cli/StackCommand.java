@@ -273,7 +273,7 @@ final class StackCommand extends StackActions implements Runnable {
 
   @Command(
       name = "start-empty",
-      description = "Starts a stack whose volumes are gone, without their data.")
+      description = "Starts a stack whose data are gone or not restored, without them.")
   void startEmpty(@Parameters(paramLabel = "NAME", description = STACK_NAME) String name) {
     act(name, "start-empty", "The stack %s is up.");
   }

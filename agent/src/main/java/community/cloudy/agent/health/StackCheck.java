@@ -177,7 +177,7 @@ final class StackCheck {
       loss =
           Optional.of(stack.name())
               .filter(any -> stack.managed() && stack.services().isPresent())
-              .flatMap(host.stacks().storage()::volumeLoss);
+              .flatMap(host.stacks().storage()::missingData);
     } catch (StackException | PolicyException e) {
       // Its own files are damaged, which must not end the check of the others.
       loss = Optional.of(Message.from(e));

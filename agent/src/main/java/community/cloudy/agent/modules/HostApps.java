@@ -37,6 +37,22 @@ record HostApps(ContainerHost host) implements Apps {
   }
 
   @Override
+  public Optional<Awaited> awaited(String stack) {
+    if (!host.stacks().storage().awaitsData(stack)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Awaited(
+            host.stacks().relief().restoredAsOf(stack),
+            host.apps().backups().list().stream().anyMatch(it -> it.stack().equals(stack))));
+  }
+
+  @Override
+  public void acceptRestored(String stack) {
+    host.stacks().relief().acceptRestored(stack);
+  }
+
+  @Override
   public boolean isTaken(String stack) {
     return host.stacks().keeps(stack)
         || !host.engine().containers().list(Map.of(ComposeLabels.PROJECT, stack)).isEmpty()
@@ -109,6 +125,7 @@ record HostApps(ContainerHost host) implements Apps {
   @Override
   public void up(String stack) {
     host.stacks().relief().release(stack);
+    acceptRestored(stack);
     host.stacks().up(stack, Progress.NONE);
   }
 

@@ -101,6 +101,8 @@ record Laid(Night night, Repository repository, DiskFloor floor, Engine engine, 
   private static void remove(Carrier carrier, Path folder) throws IOException {
     try (carrier) {
       carrier.empty(0);
+      // It has got the saved owner, who may not be the agent on this box.
+      carrier.run("chmod", "755", carrier.within(0, ""));
     }
     SafeFile.deleteTree(folder);
   }

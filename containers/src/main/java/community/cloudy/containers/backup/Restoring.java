@@ -22,6 +22,7 @@ import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.containers.tenants.TenantSandbox;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -392,6 +393,11 @@ final class Restoring {
       @Override
       public boolean isUrgent() {
         return archive.manifest().kind().isReplica();
+      }
+
+      @Override
+      public Optional<Instant> backupTime() {
+        return Optional.of(archive.manifest().made()).filter(any -> !isUrgent());
       }
 
       @Override

@@ -18,7 +18,7 @@ public record Hold(Kind kind, Message reason) {
     MISSING_DISK,
     /** A volume, or the folder of a moved one, is gone. A restore creates it again. */
     MISSING_FOLDER,
-    /** The stack is on a new box, and its backup is not restored yet. */
+    /** The stack is on a new box, and its backup is not restored, or its standby not asked, yet. */
     AWAITS_DATA,
     /** The stack has a standby node, which may have taken over while this node was off. */
     AWAITS_PEER

@@ -21,17 +21,11 @@ public record Observed(
     boolean startDue,
     BooleanSupplier running,
     BooleanSupplier hasData) {
-  /** Returns the hold that forbids starting containers by {@code action}. */
-  public Optional<Hold> holdOn(Action action) {
-    return holds.stream().filter(hold -> !isOverridden(hold, action)).findFirst();
-  }
-
-  private boolean isOverridden(Hold hold, Action action) {
-    return switch (hold.kind()) {
-      case RUNS_ELSEWHERE, SUSPENDED, MISSING_DISK, MISSING_FOLDER -> false;
-      case AWAITS_DATA -> requested && (action == Action.APPLY || action == Action.RESUME);
-      case AWAITS_PEER -> requested;
-    };
+  /** Returns the hold that forbids starting containers. */
+  public Optional<Hold> hold() {
+    return holds.stream()
+        .filter(hold -> !(requested && hold.kind() == Hold.Kind.AWAITS_PEER))
+        .findFirst();
   }
 
   boolean has(Hold.Kind kind) {

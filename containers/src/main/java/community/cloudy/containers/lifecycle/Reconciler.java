@@ -41,7 +41,7 @@ public final class Reconciler {
     if (!seen.requested() && (!resumable || operation.kind() == Kind.RESTORE_TEST)) {
       return Action.ABORT;
     }
-    if (record.up() && seen.holdOn(Action.APPLY).isPresent()) {
+    if (record.up() && seen.hold().isPresent()) {
       return seen.requested() ? Action.ABORT : held(seen);
     }
     return Action.APPLY;
@@ -85,7 +85,7 @@ public final class Reconciler {
       return Action.STOP;
     }
     Action start = start(record, seen);
-    if (start != Action.NONE && seen.holdOn(start).isEmpty()) {
+    if (start != Action.NONE && seen.hold().isEmpty()) {
       return start;
     }
     // Tidying comes after the start, so that its failure keeps no app down.

@@ -133,7 +133,8 @@ public final class Transitions {
             .with(Operation.NONE)
             .owing(Action.RESUME, false)
             .withProblem("");
-    return record.up() ? next.withHold(Hold.Kind.AWAITS_DATA, Optional.empty()) : next;
+    boolean hasData = record.operation().kind() == Kind.RESTORE;
+    return hasData ? next.withHold(Hold.Kind.AWAITS_DATA, Optional.empty()) : next;
   }
 
   private static StackRecord confirmed(StackRecord record) {

@@ -5,6 +5,7 @@ import community.cloudy.containers.lifecycle.Hold;
 import community.cloudy.containers.lifecycle.Operation;
 import community.cloudy.containers.lifecycle.StackRecord;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The one place that finds out which holds are in force on a stack. Thread-safe. */
 final class HoldCheck {
+  /** As the value of {@code AWAITS_DATA}: the owner wants no data but those of a certain day. */
+  private static final String CHOSEN = "chosen";
+
   private final StackStore store;
   private final AppliedStacks applied;
 
@@ -59,8 +63,12 @@ final class HoldCheck {
                         Hold.Kind.MISSING_FOLDER, Message.of("moved-data-missing", folder, name))));
     volumeLoss(name, record)
         .ifPresent(reason -> holds.add(new Hold(Hold.Kind.MISSING_FOLDER, reason)));
-    if (awaitsData(name, record)) {
-      holds.add(new Hold(Hold.Kind.AWAITS_DATA, Message.of("backup-awaited", name)));
+    if (awaitsData(name, record) && !KnownVolumes.isRestoring(record)) {
+      Message reason =
+          restoredAsOf(record).isPresent()
+              ? Message.of("backup-awaits-standby", name)
+              : Message.of("backup-awaited", name);
+      holds.add(new Hold(Hold.Kind.AWAITS_DATA, reason));
     }
     if (record.holds().containsKey(Hold.Kind.AWAITS_PEER) && !isAnswered(name)) {
       holds.add(new Hold(Hold.Kind.AWAITS_PEER, Message.of("stack-awaits-peer", name)));
@@ -82,6 +90,31 @@ final class HoldCheck {
 
   boolean awaitsData(String name, StackRecord record) {
     return record.holds().containsKey(Hold.Kind.AWAITS_DATA) && !applied.isRunning(name);
+  }
+
+  static StackRecord awaitingData(StackRecord record, boolean isChosen) {
+    String value = isChosen ? CHOSEN : record.holds().getOrDefault(Hold.Kind.AWAITS_DATA, "");
+    return record.withHold(Hold.Kind.AWAITS_DATA, Optional.of(value.equals(CHOSEN) ? value : ""));
+  }
+
+  /** Tells whether a backup replaces lost data of which another node may have newer ones. */
+  boolean asksStandby(String name, StackRecord record) {
+    Map<Hold.Kind, String> placed = record.holds();
+    return (placed.containsKey(Hold.Kind.AWAITS_PEER)
+            || placed.containsKey(Hold.Kind.RUNS_ELSEWHERE))
+        && !CHOSEN.equals(placed.get(Hold.Kind.AWAITS_DATA))
+        && (awaitsData(name, record) || volumeLoss(name, record).isPresent());
+  }
+
+  /** Keeps the hold once such a backup is restored, with the time of its data. */
+  static StackRecord awaitingStandby(StackRecord record, Instant made) {
+    return record.withHold(Hold.Kind.AWAITS_DATA, Optional.of("" + made.getEpochSecond()));
+  }
+
+  static Optional<Instant> restoredAsOf(StackRecord record) {
+    return Optional.ofNullable(record.holds().get(Hold.Kind.AWAITS_DATA))
+        .filter(it -> it.matches("[0-9]{1,12}"))
+        .map(it -> Instant.ofEpochSecond(Long.parseLong(it)));
   }
 
   /** An update is checked by its new version, so that it can drop the mount of a dead disk. */

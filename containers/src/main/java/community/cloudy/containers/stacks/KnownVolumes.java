@@ -65,7 +65,7 @@ record KnownVolumes(StackStore store, Engine engine) implements StackListener {
         : Optional.of(Message.of("volume-missing", stack, String.join(", ", missing), stack));
   }
 
-  private static boolean isRestoring(StackRecord record) {
+  static boolean isRestoring(StackRecord record) {
     return record.operation().kind() == Operation.Kind.RESTORE
         && record.operation().step() != Operation.Step.UNDO;
   }

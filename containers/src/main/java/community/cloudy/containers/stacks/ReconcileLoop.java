@@ -154,7 +154,7 @@ final class ReconcileLoop {
 
   /** Pulling images may have taken an hour, so holds are looked at once more. */
   private void starting(Action action) {
-    stack.requireNoHold(action, request.isPresent());
+    stack.requireNoHold(request.isPresent());
     stack.update(it -> Transitions.starting(it, action));
     started |= action == Action.APPLY;
   }

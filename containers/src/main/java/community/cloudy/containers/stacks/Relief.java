@@ -7,6 +7,7 @@ import community.cloudy.containers.engine.ContainerHealth;
 import community.cloudy.containers.lifecycle.Hold;
 import community.cloudy.containers.stacks.StackQueue.Turn;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -120,6 +121,19 @@ public final class Relief {
     return controllers.of(name).record().holds().containsKey(Hold.Kind.RUNS_ELSEWHERE);
   }
 
+  /** Returns the time of a restored backup's data, while they wait for the standby's answer. */
+  public Optional<Instant> restoredAsOf(String name) {
+    return HoldCheck.restoredAsOf(controllers.of(name).record());
+  }
+
+  /** Ends that wait. A stack whose backup is not restored goes on waiting for it. */
+  public void acceptRestored(String name) {
+    if (restoredAsOf(name).isPresent()) {
+      controllers.of(name).update(it -> it.withHold(Hold.Kind.AWAITS_DATA, Optional.empty()));
+      controllers.of(name).wakeup().now();
+    }
+  }
+
   /** Lets it be started again. */
   public void release(String name) {
     boolean unused = answer(name, Optional.empty());
@@ -128,6 +142,7 @@ public final class Relief {
   /** Makes it a stack like all others again. */
   public void letGo(String name) {
     release(name);
+    acceptRestored(name);
     StackController stack = controllers.of(name);
     if (stack.record().holds().containsKey(Hold.Kind.AWAITS_PEER)) {
       stack.update(it -> it.withHold(Hold.Kind.AWAITS_PEER, Optional.empty()));

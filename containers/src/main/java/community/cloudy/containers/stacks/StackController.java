@@ -131,8 +131,8 @@ final class StackController {
     }
   }
 
-  void requireNoHold(Action action, boolean requested) {
-    Optional<Hold> hold = observe(record(), requested, false).holdOn(action);
+  void requireNoHold(boolean requested) {
+    Optional<Hold> hold = observe(record(), requested, false).hold();
     if (hold.isPresent()) {
       throw refusal(hold.get());
     }
@@ -190,7 +190,7 @@ final class StackController {
    * Refuses to have a container started as it is, under any hold or if it may be another version's.
    */
   void requireStartable() {
-    requireNoHold(Action.START, false);
+    requireNoHold(false);
     requireFinished();
     if (record().owes(Action.RECREATE)) {
       throw queue.busy();
@@ -265,7 +265,7 @@ final class StackController {
   }
 
   void up(Progress progress) {
-    requireNoHold(Action.APPLY, true);
+    requireNoHold(true);
     request(StackController::wantedUp, Saving.NONE, progress);
   }
 
@@ -278,7 +278,6 @@ final class StackController {
     return record
         .withUp(true)
         .withProblem("")
-        .withHold(Hold.Kind.AWAITS_DATA, Optional.empty())
         .owing(Action.RESUME, false)
         .owing(Action.RECREATE, true);
   }
@@ -405,11 +404,7 @@ final class StackController {
         actions.perform(
             action,
             new StackActions.Context(
-                record(),
-                Optional.empty(),
-                Optional.empty(),
-                progress,
-                () -> requireNoHold(action, true)));
+                record(), Optional.empty(), Optional.empty(), progress, () -> requireNoHold(true)));
     update(it -> Transitions.done(it, action));
   }
 }

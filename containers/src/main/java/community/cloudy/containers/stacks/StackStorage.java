@@ -12,7 +12,6 @@ import community.cloudy.containers.data.HostWrites;
 import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.data.SystemFolders;
 import community.cloudy.containers.engine.Engine;
-import community.cloudy.containers.lifecycle.Hold;
 import community.cloudy.containers.lifecycle.Operation;
 import community.cloudy.containers.lifecycle.StackRecord;
 import community.cloudy.containers.policy.Yaml;
@@ -51,9 +50,10 @@ public final class StackStorage {
    * files of a new installation.
    *
    * @param root the folder of the stacks of a node whose agent does not run
+   * @param isChosen whether the owner wants the data of a certain day, and none that are newer
    */
-  public static void awaitData(Path root, String name) throws IOException {
-    changeOffline(root, name, it -> it.withHold(Hold.Kind.AWAITS_DATA, Optional.of("")));
+  public static void awaitData(Path root, String name, boolean isChosen) throws IOException {
+    changeOffline(root, name, it -> HoldCheck.awaitingData(it, isChosen));
   }
 
   /**
@@ -136,6 +136,13 @@ public final class StackStorage {
     return store
         .unlessGone(name, () -> store.journal(name).state())
         .flatMap(record -> holds.volumeLoss(name, record));
+  }
+
+  /** Returns the same, or that a stack on a new box waits for its backup. */
+  public Optional<Message> missingData(String name) {
+    boolean awaitsBackup =
+        awaitsData(name) && HoldCheck.restoredAsOf(store.journal(name).state()).isEmpty();
+    return awaitsBackup ? Optional.of(Message.of("backup-awaited", name)) : volumeLoss(name);
   }
 
   /**

@@ -9,6 +9,7 @@ import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.lifecycle.Hold;
 import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.policy.Policy;
@@ -298,13 +299,14 @@ public final class Stacks {
         });
   }
 
-  /** Brings it up although volumes are gone; Docker creates them empty. */
+  /** Brings it up although its data are gone or not restored; Docker creates empty volumes. */
   public void startEmpty(String name, Progress progress) {
     change(
         name,
         progress,
         stack -> {
           KnownVolumes.forget(store.state(name));
+          stack.update(it -> it.withHold(Hold.Kind.AWAITS_DATA, Optional.empty()));
           updates.up(name, progress);
           log.info("stack started without its data name={}", name);
         });

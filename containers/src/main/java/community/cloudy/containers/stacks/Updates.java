@@ -20,6 +20,7 @@ import community.cloudy.containers.stacks.StackController.Request;
 import community.cloudy.containers.stacks.deploy.StackImages;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
@@ -324,7 +325,10 @@ final class Updates {
       Saving saving,
       Progress progress) {
     Operation.Kind restore = journal.trial() ? Operation.Kind.RESTORE_TEST : Operation.Kind.RESTORE;
-    boolean staysStopped = saving.restores() && store.tenancy().isSuspended(name);
+    boolean isSuspended = saving.restores() && store.tenancy().isSuspended(name);
+    Optional<Instant> unconfirmed =
+        saving.backupTime().filter(any -> controllers.holds().asksStandby(name, journal.state()));
+    boolean staysStopped = isSuspended || unconfirmed.isPresent();
     Operation operation =
         Operation.of(saving.restores() ? restore : Operation.Kind.UPDATE, version)
             .with(Flag.BRINGS_UP, journal.up() && !staysStopped)
@@ -342,9 +346,18 @@ final class Updates {
             () -> {});
     Runnable succeeded =
         () -> {
+          if (saving.restoresFolder()) {
+            new UploadedFiles(name, store).restored(store.versions(name).files(version));
+          }
+          unconfirmed.ifPresent(
+              made -> controllers.of(name).update(it -> HoldCheck.awaitingStandby(it, made)));
           if (staysStopped) {
             controllers.of(name).upAfterHold();
-            progress.note(Message.of("tenant-restored-stopped", name).toString());
+            progress.note(
+                (isSuspended
+                        ? Message.of("tenant-restored-stopped", name)
+                        : Message.of("backup-awaits-standby", name))
+                    .toString());
           }
           if (operation.kind() == Operation.Kind.UPDATE) {
             warnIfTied(name, progress);

@@ -226,7 +226,7 @@ final class RecoveryIT {
     Files.createFile(inVolume("a", "migrated"));
     String unfit = backups.create("app", "asked", Progress.NONE).id();
     Files.delete(inVolume("a", "migrated"));
-    StackStorage.awaitData(folder.resolve("stacks"), "app");
+    StackStorage.awaitData(folder.resolve("stacks"), "app", false);
     startAgent();
 
     Throwable answer =
@@ -236,7 +236,7 @@ final class RecoveryIT {
                     unfit, Optional.empty(), true, "ana", visitor("touch /b/letter", () -> {})));
 
     assertThat(answer).hasMessageContaining(setAside("letter"));
-    stacks.up("app", Progress.NONE);
+    stacks.startEmpty("app", Progress.NONE);
     assertThat(files()).isEqualTo("/a/first /b/first");
   }
 
@@ -313,7 +313,7 @@ final class RecoveryIT {
         """
         {id: app, version: "1", title: {en: A}, tagline: {en: A}, description: {en: A},
          category: documents, licence: MIT, memory: 16m, disk: 1m,
-         backup: {volumes: [a, b], before: {service: app, command: [touch, /b/maintenance]},
+         backup: {before: {service: app, command: [touch, /b/maintenance]},
                   after: {service: app, command: [rm, /b/maintenance]}}}
         """;
     create(KilledAgent.app("true").with("app.yaml", app));

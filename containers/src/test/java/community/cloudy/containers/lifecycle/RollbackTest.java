@@ -87,11 +87,20 @@ final class RollbackTest {
   @Test
   void aGoodUpdateBecomesTheAppliedVersion() {
     requested = true;
-    StackRecord waiting = RUNS.withHold(Hold.Kind.AWAITS_DATA, Optional.of("new box"));
-    assertThat(waiting.holds()).containsValue("new box");
-    assertThat(steps(waiting.withProblem("old").with(SAVED))).isEqualTo("PREPARE APPLY");
+    assertThat(steps(RUNS.withProblem("old").with(SAVED))).isEqualTo("PREPARE APPLY");
     assertThat(end).isEqualTo(RUNS.withApplied(2));
     assertThat(end.unfinished()).isFalse();
+  }
+
+  @Test
+  void onlyARestoreEndsTheWaitForData() {
+    requested = true;
+    StackRecord waiting = RUNS.withHold(Hold.Kind.AWAITS_DATA, Optional.of(""));
+
+    steps(waiting.with(SAVED));
+    assertThat(end.holds()).containsKey(Hold.Kind.AWAITS_DATA);
+    steps(waiting.with(RESTORE));
+    assertThat(end.holds()).isEmpty();
   }
 
   @Test

@@ -16,6 +16,7 @@ import community.cloudy.services.standin.FailoverState.Replica;
 import community.cloudy.services.standin.FailoverState.RoleState;
 import community.cloudy.services.standin.RetryTracker.Kind;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
@@ -157,6 +158,11 @@ final class FailoverController {
    * The peer's status counts only if it has the same claim as this node, so the caller filters it.
    */
   private void act(Optional<PeerStatus> theirs) {
+    Optional<Apps.Awaited> awaited =
+        awaited().filter(any -> phase() != Phase.STARTS && phase() != Phase.LOSES);
+    if (awaited.isPresent() && recover(awaited.get(), theirs)) {
+      return;
+    }
     switch (phase()) {
       case FOLLOWS, SHOWS, TORN -> follow(theirs);
       case STARTS -> promote();
@@ -165,6 +171,50 @@ final class FailoverController {
       case YIELDS -> awaitSwitchover(theirs);
       case LOSES -> retries.runIfDue(Kind.DEMOTE, this::demote);
     }
+  }
+
+  private Optional<Apps.Awaited> awaited() {
+    return isPrimary ? apps.awaited(stack()) : Optional.empty();
+  }
+
+  /**
+   * Gets the newest data for a primary that was restored on a new box, whose stored phase may be
+   * out of date. Returns false if the standby leads, so that a failback brings them.
+   */
+  private boolean recover(Apps.Awaited awaited, Optional<PeerStatus> theirs) {
+    if (isAwaitingPeer() || isOutdated()) {
+      return true;
+    }
+    // The backup comes first: it has the host folders, and must not replace newer data later.
+    boolean isRestoring = awaited.hasBackup() && awaited.restored().isEmpty();
+    if (!claim().isPrimary()) {
+      if (retries.run(Kind.RUN, this::fence) && theirs.isPresent() && claim().stays()) {
+        apps.acceptRestored(stack());
+      }
+      return isRestoring;
+    }
+    // It starts nothing yet, but the node would stop waiting for this module.
+    retries.run(Kind.RUN, () -> apps.keepUp(stack()));
+    if (isRestoring) {
+      return true;
+    }
+    long restored = awaited.restored().map(Instant::getEpochSecond).orElse(Long.MIN_VALUE);
+    Optional<PeerStatus> newer =
+        theirs
+            .filter(it -> it.consent() == Consent.YES && it.held().exists())
+            .filter(it -> !it.held().copy().id().equals(state().turn().declined()))
+            .filter(it -> replicas.madeAt(it) > restored);
+    if (newer.isPresent()) {
+      retries.runIfDue(
+          Kind.REPLICATE,
+          () -> {
+            replicas.fetch(newer.get(), false);
+            beginPromotion(new PromotionIntent("", claim().stays(), false));
+          });
+    } else if (awaited.restored().isPresent()) {
+      beginPromotion(new PromotionIntent("", claim().stays(), true));
+    }
+    return true;
   }
 
   private void adoptClaim(LeaderClaim theirs) {
@@ -190,7 +240,12 @@ final class FailoverController {
     } else if (command instanceof Promote promotion && phase().isFollower()) {
       Replica replica = state().held();
       boolean prefersOwn =
-          phase() == Phase.TORN || state().turn().intent().own() || replica.isFromPrimary();
+          awaited()
+              .map(it -> it.restored().isPresent() && !replicas.parcel().has(replica.copy()))
+              .orElse(
+                  phase() == Phase.TORN
+                      || state().turn().intent().own()
+                      || replica.isFromPrimary());
       beginPromotion(
           new PromotionIntent(
               promotion.by(), promotion.stays(), isPrimary && prefersOwn && apps.has(stack())));
@@ -327,7 +382,7 @@ final class FailoverController {
    */
   private void demote() {
     fence();
-    boolean has = state().place().owns() && apps.has(stack());
+    boolean has = state().place().owns() && apps.has(stack()) && awaited().isEmpty();
     Changes mine = has ? apps.changes(stack()) : Changes.NONE;
     if (!has
         || mine.fingerprint().equals(claim().base())

@@ -79,7 +79,7 @@ final class ReplicaStore {
    */
   void fetch(PeerStatus theirs, boolean keep) throws IOException {
     Replica replica = theirs.held();
-    long made = now() - Math.max(0, theirs.now() - replica.made());
+    long made = madeAt(theirs);
     fetcher.fetch(
         replica.copy(),
         parcel,
@@ -91,6 +91,11 @@ final class ReplicaStore {
           stateStore.change(it -> it.with(new Replica(replica.copy(), replica.serial(), made)));
           setAge(now() - made);
         });
+  }
+
+  /** Returns when the peer's replica was made, in Unix time by this node's clock. */
+  long madeAt(PeerStatus theirs) {
+    return now() - Math.max(0, theirs.now() - theirs.held().made());
   }
 
   void keep(Parcel.Copy copy) {

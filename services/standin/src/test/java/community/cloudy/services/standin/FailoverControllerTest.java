@@ -3,9 +3,11 @@ package community.cloudy.services.standin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import community.cloudy.services.spi.TestTally;
+import community.cloudy.services.spi.carry.Apps;
 import community.cloudy.services.spi.carry.Doorway.Entry;
 import community.cloudy.services.standin.SharedAppStatus.State;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -246,6 +248,75 @@ final class FailoverControllerTest {
 
     assertThat(SharedAppStatus.of(attic.controller).kept().stream().map(attic.backups::get))
         .containsExactly(Set.of(1, 2));
+  }
+
+  private void restoreOnNewBox(String state, Set<Integer> saved, Instant made) {
+    attic.restored(state, Set.of());
+    attic.awaited = Optional.of(new Apps.Awaited(Optional.empty(), true));
+    attic.on();
+    pair.minutes(15);
+    assertThat(attic.acceptsWrites()).as("before its backup is restored").isFalse();
+    attic.data.addAll(saved);
+    attic.awaited = Optional.of(new Apps.Awaited(Optional.of(made), true));
+    pair.minutes(5);
+  }
+
+  @Test
+  void aNewBoxStartsOnTheReplicaIfThatIsNewerThanItsBackup() {
+    String night = attic.savedState();
+    Instant made = pair.now;
+    pair.write(attic);
+    pair.minutes(16);
+
+    restoreOnNewBox(night, Set.of(1), made);
+
+    assertThat(attic.acceptsWrites()).isTrue();
+    assertThat(attic.data).containsExactly(1, 2);
+  }
+
+  @Test
+  void aNewBoxStartsOnItsBackupIfThatIsNewerThanTheReplica() {
+    pair.write(attic);
+
+    restoreOnNewBox(attic.savedState(), Set.of(1, 2), pair.now.plusSeconds(60));
+
+    assertThat(attic.acceptsWrites()).isTrue();
+    assertThat(attic.data).containsExactly(1, 2);
+  }
+
+  @Test
+  void aNewBoxGetsTheAppIfItsNodeBackupIsFromBeforeAFailbackEnded() {
+    Instant made = pair.now;
+    attic.off();
+    promoteStandby();
+    attic.on();
+    while (attic.controller.phase() != FailoverState.Phase.FOLLOWS) {
+      pair.pass(FailoverController.TICK);
+    }
+    String duringFailback = attic.savedState();
+    pair.minutes(20);
+    assertThat(pair.write(attic)).isTrue();
+    pair.minutes(16);
+    Set<Integer> all = Set.copyOf(attic.data);
+
+    restoreOnNewBox(duringFailback, Set.of(1), made);
+
+    assertThat(attic.acceptsWrites()).isTrue();
+    assertThat(attic.data).isEqualTo(all).hasSizeGreaterThan(1);
+  }
+
+  @Test
+  void aNewBoxTakesTheAppBackFromItsStandbyWithoutAskingForASide() {
+    String night = attic.savedState();
+    Instant made = pair.now;
+    attic.off();
+    promoteStandby();
+    Set<Integer> all = Set.copyOf(cellar.data);
+
+    restoreOnNewBox(night, Set.of(), made);
+
+    assertThat(attic.acceptsWrites()).isTrue();
+    assertThat(attic.data).isEqualTo(all);
   }
 
   @Test

@@ -41,6 +41,7 @@ final class FakeNode implements Apps, Parcel {
   boolean isFull;
   Set<Integer> scheduledBackup = Set.of();
   boolean hasEngine = true;
+  Optional<Awaited> awaited = Optional.empty();
 
   /** Represents the stack's files; a replica of "broken" ones does not start. */
   String files = "files";
@@ -175,7 +176,17 @@ final class FakeNode implements Apps, Parcel {
   @Override
   public void keepUp(String stack) {
     isHeld = false;
-    runs = up;
+    runs = up && awaited.isEmpty();
+  }
+
+  @Override
+  public Optional<Awaited> awaited(String stack) {
+    return awaited;
+  }
+
+  @Override
+  public void acceptRestored(String stack) {
+    awaited = awaited.filter(it -> it.restored().isEmpty());
   }
 
   @Override
@@ -191,7 +202,8 @@ final class FakeNode implements Apps, Parcel {
     mayCrash();
     isHeld = false;
     up = true;
-    runs = data != null;
+    acceptRestored(stack);
+    runs = data != null && awaited.isEmpty();
   }
 
   @Override
@@ -274,6 +286,7 @@ final class FakeNode implements Apps, Parcel {
     }
     data = new TreeSet<>(retained.containsKey(copy.id()) ? retained.get(copy.id()) : here(copy));
     isShown = shown;
+    awaited = Optional.empty();
     up = true;
     runs = true;
     mayCrash();

@@ -4,6 +4,7 @@ import community.cloudy.containers.access.ReadRules;
 import community.cloudy.containers.backup.Parcel;
 import community.cloudy.containers.data.Changes;
 import community.cloudy.containers.stacks.Obstacle;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,20 @@ import java.util.function.Consumer;
 public interface Apps {
   /** Tells whether the node keeps a stack of that name, and not only shows one. */
   boolean has(String stack);
+
+  /**
+   * What a stack on a new box has of its data, while it waits to start.
+   *
+   * @param restored the time of the backup that it has got; empty if it has got none
+   * @param hasBackup whether this node has a backup of it
+   */
+  record Awaited(Optional<Instant> restored, boolean hasBackup) {}
+
+  /** Returns nothing unless the stack waits for its data, or for word of newer ones. */
+  Optional<Awaited> awaited(String stack);
+
+  /** Lets such a stack go on with the backup that it has got. */
+  void acceptRestored(String stack);
 
   /** Tells whether anything here has that name: a stack, also of others, or what one has left. */
   boolean isTaken(String stack);
