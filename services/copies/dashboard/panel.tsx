@@ -19,7 +19,7 @@ const ENDLESS = 2 ** 50;
 
 interface Place {
   node: string;
-  said: 'yes' | 'waits' | 'no';
+  said: 'yes' | 'waits' | 'no' | 'ended';
   room: number;
   used: number;
   copies: { name: string; node: boolean; made: string }[];
@@ -62,7 +62,12 @@ export function CopiesPanel() {
       <Own live={live} />
       {(live.value?.neighbours.length ?? 0) > 0 && <Trials view={live.value!} />}
       <Older />
-      <Ask known={live.value?.neighbours.map((one) => one.node) ?? []} reload={live.reload} />
+      <Ask
+        known={(live.value?.neighbours ?? []).flatMap((one) =>
+          ['no', 'ended'].includes(one.said) ? [] : one.node,
+        )}
+        reload={live.reload}
+      />
       {admin && <AddDisk reload={live.reload} />}
       {admin && <Sheet />}
       <Guests />
@@ -111,8 +116,10 @@ function Neighbour({ one, reload }: { one: Place; reload: () => Promise<void> })
     yes: one.copies.length ? t.has : t.noCopy,
     waits: t.waits,
     no: t.refused,
+    ended: t.ended,
   };
   const good = one.said === 'yes' && !one.problem && one.copies.length > 0;
+  const idle = one.said === 'ended' ? 'off' : 'waiting';
   const leave = async () => {
     if (await ask(t.leave, t.leaveLoses(plain(one.node)), t.leave)) {
       await call('DELETE', BASE + path`/neighbours/${one.node}`, {});
@@ -159,7 +166,7 @@ function Neighbour({ one, reload }: { one: Place; reload: () => Promise<void> })
         {one.problem && <span class="line">{plain(evidence(one.problem, one.problem_said))}</span>}
       </span>
       <State
-        state={good ? 'ok' : one.problem || one.said === 'no' ? 'failing' : 'waiting'}
+        state={good ? 'ok' : one.problem || one.said === 'no' ? 'failing' : idle}
         word={word[one.said]}
       />
       <div class="row">

@@ -62,14 +62,16 @@ function Ask() {
   const live = useLive<AgreementList>('/v1/agreements', ofModule('cloudy.node'));
   if (!self || !members) return null;
   const others = members.filter((one) => one.name !== self && one.tags.cloudy);
-  const isAsked = (node: string) =>
-    live.value?.agreements.some(
-      (one) =>
-        one.node === node &&
-        one.kind === 'backup' &&
-        one.direction === 'outgoing' &&
-        ['asked', 'granted'].includes(one.state),
+  const isAsked = (node: string) => {
+    const own = (live.value?.agreements ?? []).filter(
+      (one) => one.node === node && one.direction === 'outgoing',
     );
+    const isOpen = ({ state }: { state: string }) => ['asked', 'granted'].includes(state);
+    return (
+      own.some((one) => one.kind === 'backup' && isOpen(one)) &&
+      !own.some((one) => one.kind === 'copies' && one.lost && !isOpen(one))
+    );
+  };
   const ask = (node: string) =>
     call('POST', '/v1/agreements', { node, kind: 'backup', terms: { room: '10g' } }).then(
       live.reload,

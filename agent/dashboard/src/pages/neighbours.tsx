@@ -105,7 +105,7 @@ function With({
               <div class="grow">
                 <span class="row">
                   <strong>{titleOf(kind)}</strong>
-                  <State state={one.lost ? 'failing' : STATES[one.state]} word={t[one.state]} />
+                  <State state={isLost(one) ? 'failing' : STATES[one.state]} word={t[one.state]} />
                 </span>
                 <p class="dim wrap">{plain(details.join(' · '))}</p>
                 {waits && (kind === 'backup' || kind === 'tunnel') && <p>{t.gives[kind]}</p>}

@@ -188,6 +188,8 @@ final class AgreementsIT {
         .isDirectoryRecursivelyContaining("glob:**/snapshots/*");
 
     says(attic, "doctor", "cellar has ended or lost .*: backup\\.");
+    says(attic, "copies", "agreement has ended; its backups can still be fetched");
+    says(attic, "copies sheet", "cellar");
     says(attic, "copies fetch cellar wiki", "has no .*wiki");
     attic.run("agreements", "end", "cellar", "backup");
     assertThat(attic.run("doctor").output()).doesNotContain("ended or lost");

@@ -131,6 +131,7 @@ final class CopiesIT {
         assertThat(run(attic, "copies", "sheet", "--parts").lines()).hasSize(3);
         assertThat(run(cellar, "copies", "bring-back", "attic")).contains("Recovered");
         Files.writeString(sheet, run(attic, "copies", "sheet"));
+        theStatusFollowsTheEndOfTheAgreement(attic, cellar);
         run(attic, "stack", "rm", "garden", "--data", "--no-backup");
       }
 
@@ -150,6 +151,21 @@ final class CopiesIT {
         run(attic, "hosting", "import", export.toString(), "recovered");
       }
     }
+  }
+
+  private static void theStatusFollowsTheEndOfTheAgreement(RunningAgent attic, RunningAgent cellar)
+      throws Exception {
+    String code = run(attic, "backup", "sheet").replaceAll("(?s).*--saved (\\w+).*", "$1");
+    run(attic, "backup", "sheet", "--saved", code);
+    assertThat(attic.run("backup", "status").output()).containsPattern("garden +yes");
+    run(cellar, "agreements", "end", "attic");
+
+    // The node's own visits are minutes apart.
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () -> assertThat(attic.run("backup", "status").output()).containsPattern("garden +no"));
+    assertThat(run(attic, "copies", "fetch", "cellar", "garden")).contains("It is here");
   }
 
   /** The stack is well only once its data are there. */

@@ -50,11 +50,16 @@ final class Copies implements ServiceInstance<CopiesSettings>, AgreementHandler 
     store = open(settings);
     timers =
         List.of(
-            Agreements.of(context).onChange(context::changed),
+            Agreements.of(context).onChange(this::agreementsChanged),
             context.every(OFTEN, () -> own.look()),
             context.every(Duration.ofSeconds(15), () -> own.lookIfExpected()),
             context.every(OFTEN, this::tally),
             context.every(SELDOM, () -> store.ifPresent(Store::tidy)));
+  }
+
+  private void agreementsChanged() {
+    own.followAgreements();
+    context.changed();
   }
 
   private Optional<Store> open(CopiesSettings wanted) {
@@ -113,7 +118,7 @@ final class Copies implements ServiceInstance<CopiesSettings>, AgreementHandler 
   @Override
   public void end(Agreement agreement) {
     if (agreement.direction() == Agreement.Direction.OUTGOING) {
-      own.forget(agreement.node());
+      own.end(agreement.node());
     }
   }
 

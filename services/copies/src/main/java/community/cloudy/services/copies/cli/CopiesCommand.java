@@ -116,6 +116,7 @@ public final class CopiesCommand implements Runnable {
     List<String> words = new ArrayList<>();
     switch (neighbour.path("said").asText()) {
       case "waits" -> words.add("its owner has not answered yet");
+      case "ended" -> words.add("the agreement has ended; its backups can still be fetched");
       case "no" -> words.add("no longer offers storage");
       default -> {
         String used = Size.text(neighbour.path("used").asLong());

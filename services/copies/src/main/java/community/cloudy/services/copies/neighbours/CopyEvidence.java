@@ -51,7 +51,10 @@ record CopyEvidence(Ledger ledger, Supplier<Sheet> sheet, Archives archives) imp
   @Override
   public Optional<String> recoveryKey() {
     try {
-      return places().findAny().map(any -> sheet.get().key());
+      return ledger.neighbours().stream()
+          .filter(it -> it.terms().said().hasCopies())
+          .findAny()
+          .map(any -> sheet.get().key());
     } catch (ServiceException e) {
       // The key's file is damaged. Each visit says so, and the doctor must still answer.
       return Optional.empty();

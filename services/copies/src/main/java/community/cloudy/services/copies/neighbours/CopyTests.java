@@ -114,6 +114,7 @@ final class CopyTests {
   private Optional<Neighbour> having(String stack) {
     return ledger.get().neighbours().stream()
         .filter(it -> it.copies().containsKey(Snapshot.ofStack(stack)))
+        .filter(it -> it.terms().said() != Terms.Said.ENDED)
         .max(Comparator.comparing(it -> it.last().problem().isEmpty()));
   }
 

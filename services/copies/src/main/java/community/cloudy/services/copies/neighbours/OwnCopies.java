@@ -88,9 +88,16 @@ public final class OwnCopies implements AutoCloseable {
     destinations.leave(node);
   }
 
-  /** Forgets a place and what it has, if it is known. */
-  public void forget(String name) {
-    destinations.forget(name);
+  /** Hears that this node's owner ends an agreement. Stored copies can still be fetched. */
+  public void end(String node) {
+    if (ledger.get().find(node).filter(it -> !it.listed().isEmpty()).isEmpty()) {
+      destinations.forget(node);
+    }
+  }
+
+  /** To be called when an agreement has changed; returns at once. */
+  public void followAgreements() {
+    rounds.followAgreements();
   }
 
   /** Does what is due, if nothing is being done; to be called every few minutes. */
@@ -139,7 +146,7 @@ public final class OwnCopies implements AutoCloseable {
   public Sheet sheet() {
     List<Place> places =
         ledger.get().neighbours().stream()
-            .filter(it -> it.terms().said() == Terms.Said.YES)
+            .filter(it -> it.terms().said().hasCopies())
             .map(Neighbour::place)
             .toList();
     return new Sheet(context.node(), key.read().toString(), places)

@@ -48,6 +48,24 @@ record RoomRequests(OwnRequests own, OwnKey key) {
     }
   }
 
+  /** Returns the agreement with a node if it is refused or has ended. */
+  Optional<Agreement> closed(String node) {
+    return of(node).filter(it -> !it.open());
+  }
+
+  boolean isGranted(String node) {
+    return of(node).filter(Agreement::granted).isPresent();
+  }
+
+  private Optional<Agreement> of(String node) {
+    try {
+      return own.all().stream().filter(it -> it.node().equals(node) && !it.amends()).findFirst();
+    } catch (ServiceException e) {
+      // The agreements are unreadable, which must not stop the backups.
+      return Optional.empty();
+    }
+  }
+
   void end(String node) {
     own.all().stream().filter(it -> it.node().equals(node)).forEach(own.store()::end);
   }

@@ -17,8 +17,10 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Brings new backups to each destination in turn, within the allowed hours. */
 final class Rounds {
@@ -36,6 +38,7 @@ final class Rounds {
   private final Transfer transfer;
   private final CopyTests tests;
   private final Retries retries = new Retries();
+  private final AtomicBoolean hasNews = new AtomicBoolean();
 
   Rounds(
       OwnSettings settings,
@@ -75,7 +78,7 @@ final class Rounds {
 
   void lookIfExpected() {
     Instant recently = context.clock().instant().minus(ANSWERED_WITHIN);
-    if ((works.isIdle() && retries.tick())
+    if ((works.isIdle() && (hasNews.getAndSet(false) || retries.tick()))
         || Agreements.of(context).list(Agreement.BACKUP, Agreement.Direction.OUTGOING).stream()
             .filter(Agreement::granted)
             .flatMap(it -> ledger.get().find(it.node()).stream())
@@ -83,6 +86,17 @@ final class Rounds {
                 it ->
                     it.terms().said() == Terms.Said.WAITS && it.last().since().isAfter(recently))) {
       look();
+    }
+  }
+
+  /** Copies stop counting as soon as their agreement ends; a visit then finds what is left. */
+  void followAgreements() {
+    for (Neighbour it : ledger.get().neighbours()) {
+      boolean counts = it.terms().said() == Terms.Said.YES;
+      if (counts ? requests.closed(it.node()).isPresent() : requests.isGranted(it.node())) {
+        sessions.note(it.node(), now -> now.with(now.terms().ended()));
+        hasNews.set(true);
+      }
     }
   }
 
@@ -124,6 +138,7 @@ final class Rounds {
         visits,
         after.neighbours().stream()
             .filter(it -> !COPIED.equals(visits.get(it.node())) && !after.isResting(it, now))
+            .filter(it -> !isEndedHere(it.node()))
             .map(Neighbour::node)
             .toList());
   }
@@ -162,14 +177,15 @@ final class Rounds {
   }
 
   private Visited visit(String node, Session session) throws IOException {
-    Terms terms = session.remote().terms();
-    sessions.note(node, it -> it.with(terms));
+    Terms terms = noteTerms(node, session);
     if (terms.said() != Terms.Said.YES) {
-      return new Visited(
-          terms.said() == Terms.Said.WAITS
-              ? Message.of("owner-has-not-answered").toString()
-              : Message.of("owner-gives-no-room").toString(),
-          "");
+      Message said =
+          switch (terms.said()) {
+            case WAITS -> Message.of("owner-has-not-answered");
+            case ENDED -> Message.of("copies-agreement-ended");
+            case YES, NO -> Message.of("owner-gives-no-room");
+          };
+      return new Visited(said.toString(), "");
     } else if (!terms.open()) {
       return new Visited(Message.of("takes-copies-at", terms.hours()).toString(), "");
     }
@@ -178,9 +194,38 @@ final class Rounds {
         Peers.of(context).isCloned() && !sessions.known(node).host().startsWith("/")
             ? Message.of("copies-paused-for-clone").toString()
             : transfer.visitor(node, session).run(transfer.isAsked());
-    Terms then = session.remote().terms();
-    sessions.note(node, it -> it.with(then));
+    Terms unused = noteTerms(node, session);
     return new Visited(problem.isEmpty() ? COPIED : problem, problem);
+  }
+
+  private Terms noteTerms(String node, Session session) throws IOException {
+    Terms told = session.remote().terms();
+    // Asking again changes nothing until the neighbour agrees.
+    boolean hasEnded =
+        requests.closed(node).isPresent()
+            || (ledger
+                    .get()
+                    .find(node)
+                    .filter(it -> it.terms().said() == Terms.Said.ENDED)
+                    .isPresent()
+                && !requests.isGranted(node));
+    Terms terms = hasEnded ? told.ended() : told;
+    sessions.note(node, it -> it.with(terms));
+    if (terms.said() == Terms.Said.NO) {
+      // Copies that are known to be deleted are no damage once the neighbour gives room again.
+      boolean isOver = isEndedHere(node);
+      Ledger unused =
+          ledger.change(
+              all ->
+                  isOver
+                      ? all.without(node)
+                      : all.change(node, it -> it.with(Map.of()).listing(List.of())));
+    }
+    return terms;
+  }
+
+  private boolean isEndedHere(String node) {
+    return requests.closed(node).filter(it -> !it.pursued() && !it.lost()).isPresent();
   }
 
   /** Tells whether a visit ended only because its hours did, here or there. */

@@ -66,7 +66,19 @@ public record Terms(
     /** Nobody has answered yet. */
     WAITS,
     /** There is none, or none any more. */
-    NO
+    NO,
+    /** The agreement has ended: what is there can be read, and nothing is added. */
+    ENDED;
+
+    boolean hasCopies() {
+      return this == YES || this == ENDED;
+    }
+  }
+
+  Terms ended() {
+    return said == Said.YES
+        ? new Terms(Said.ENDED, room, used, open, hours, removed, leaving)
+        : this;
   }
 
   /** Returns a request with this as its answer. */

@@ -128,7 +128,8 @@ public record View(
     List<Message> wrong = new ArrayList<>();
     List<Message> behind = new ArrayList<>();
     for (Neighbour it : ledger.neighbours()) {
-      if (ledger.isResting(it, now)) {
+      // If the neighbour has ended it, that is the agreement's own issue.
+      if (ledger.isResting(it, now) || it.terms().said() == Terms.Said.ENDED) {
         continue;
       }
       Instant newest =
