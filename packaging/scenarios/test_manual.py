@@ -95,7 +95,8 @@ def copies(page: Page, attic: Box, cellar: Box) -> None:
     cellar.sh("cat >/etc/cloudy/conf.d/10-copies.yaml; cloudy reload || true",
               json.dumps({"services": {"copies": offer}}))
     assert "cloudy box open /srv/guests" in issues(cellar)
-    cellar.sh("cloudy box open /srv/guests")
+    # The box's own disk cannot hold the manual's quota.
+    cellar.sh("mkdir -p /srv/guests; mount -t tmpfs -o size=40g big /srv/guests; cloudy box open /srv/guests")
     create_app(attic, "nextcloud")
     attic.sh("cloudy backup create nextcloud")
     page.type(attic, "cloudy (services|offsite ask)")

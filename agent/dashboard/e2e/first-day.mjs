@@ -393,6 +393,11 @@ const STEPS = {
   async agree() {
     await page.goto(BOX);
     await press(page.locator('main a[href="#/neighbours"]').first());
+    // The test's box has less space than is asked for.
+    await press(button(page, t.neighbours.allow));
+    await page.getByText('The disk has space for only').waitFor();
+    await look('request');
+    await page.getByLabel(t.neighbours.give).fill('2g');
     await press(button(page, t.neighbours.allow));
     await page.getByText(t.neighbours.granted).first().waitFor();
   },

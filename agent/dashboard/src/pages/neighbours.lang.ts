@@ -33,6 +33,7 @@ export const neighbours = texts(
     node: 'Their node',
     kind: 'What for',
     room: 'Disk space, in GiB',
+    give: 'Space that you give, such as 10g',
     ask: 'Ask',
     reach: 'How others reach this box',
     ways: {
@@ -84,6 +85,7 @@ export const neighbours = texts(
     node: 'El seu node',
     kind: 'Per a què',
     room: 'Espai de disc, en GiB',
+    give: 'Espai que doneu, com ara 10g',
     ask: 'Demana',
     reach: 'Com arriben els altres a aquest equip',
     ways: {
@@ -135,6 +137,7 @@ export const neighbours = texts(
     node: 'Nodo del vecino',
     kind: 'Para qué',
     room: 'Espacio en disco, en GiB',
+    give: 'Espacio que cede, como 10g',
     ask: 'Pedir',
     reach: 'Cómo llegan los demás a este equipo',
     ways: {

@@ -81,9 +81,21 @@ function With({
     one.kind === 'tunnel' && one.direction === 'incoming' && one.state === 'asked';
   const packages = usePackages('tunnel', admin && all.some(wantsTunnel));
   const lacks = packages.value?.missing.length ? packages.value : undefined;
+  const [room, setRoom] = useState<string>();
+  const asksRoom = (one: NodeAgreement) =>
+    one.direction === 'incoming' && one.state === 'asked' && 'room' in one.terms;
+  // A backup agreement is only as good as its parts.
+  const isLost = (one: NodeAgreement) =>
+    one.lost ||
+    (one.kind === 'backup' &&
+      isOpen(one) &&
+      all.some((part) => part.kind === 'copies' && part.direction === one.direction && part.lost));
   const allow = async (one: NodeAgreement, which: object) => {
     if (wantsTunnel(one) && lacks?.installable) await care('packages/tunnel').then(packages.reload);
-    await post('/allow', { ...which, terms: one.terms });
+    await post('/allow', {
+      ...which,
+      terms: { ...one.terms, ...(asksRoom(one) && room && { room }) },
+    });
   };
   const end = async (which: object) => {
     if (await ask(t.endWith(plain(node)), t.endLoses, t.end)) await post('/end', which);
@@ -109,16 +121,28 @@ function With({
                 </span>
                 <p class="dim wrap">{plain(details.join(' · '))}</p>
                 {waits && (kind === 'backup' || kind === 'tunnel') && <p>{t.gives[kind]}</p>}
+                {admin && asksRoom(one) && (
+                  <Field label={t.give}>
+                    <input
+                      maxLength={16}
+                      value={room ?? one.terms.room}
+                      onInput={(event) => setRoom(event.currentTarget.value)}
+                    />
+                  </Field>
+                )}
                 {wantsTunnel(one) && lacks && <MissingPackages packages={lacks} />}
+                {/* Beside the text, a refusal's message would take all its width. */}
+                {admin && waits && (
+                  <span class="row">
+                    <Button kind="primary" onClick={() => allow(one, which)}>
+                      {t.allow}
+                    </Button>
+                    <Button onClick={() => post('/end', { ...which, direction })}>
+                      {t.refuse}
+                    </Button>
+                  </span>
+                )}
               </div>
-              {admin && waits && (
-                <span class="row">
-                  <Button kind="primary" onClick={() => allow(one, which)}>
-                    {t.allow}
-                  </Button>
-                  <Button onClick={() => post('/end', { ...which, direction })}>{t.refuse}</Button>
-                </span>
-              )}
               {admin && one.lost && !isOpen(one) && (
                 <Button onClick={() => post('/end', { ...which, direction })}>{t.dismiss}</Button>
               )}

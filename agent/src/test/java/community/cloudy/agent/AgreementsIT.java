@@ -130,9 +130,11 @@ final class AgreementsIT {
     hasty = true;
     startBoth();
     says(attic, "agreements ask cellar backup --room plenty", "The quota must");
+    says(attic, "agreements ask cellar backup --room 0g", "larger than 0");
     says(attic, "agreements ask cellar backup --room 2g", "backup +you +asked");
     says(cellar, "agreements", "backup +them +asked");
     attic.close();
+    says(cellar, "agreements allow attic --room 900t", "The disk has space for only");
     says(cellar, "agreements allow attic --room 1g", "backup +them +granted");
     // Nobody calls attic's API until it has carried the agreement out.
     attic = start("attic", port, cellarPort, "");
@@ -152,6 +154,7 @@ final class AgreementsIT {
         "agreements allow attic",
         "^(?s)(?!.*(asked|1g)).*copies +them +granted .* room 5g");
     says(attic, "copies ask cellar 6g", "cellar");
+    says(cellar, "copies allow attic 900t", "The disk has space for only");
     says(cellar, "copies allow attic 6g", "may keep 6g");
     says(cellar, "agreements", "^(?s)(?!.*(asked|5g)).*backup +them +granted +room 6g");
     says(attic, "agreements", "backup +you +granted +room 6g");

@@ -595,6 +595,11 @@ public final class ModuleHost implements AutoCloseable {
     return one(id).log(lines);
   }
 
+  /** Returns a module's state folder, which exists once it has run. */
+  public Path folderOf(String id) {
+    return folder.resolve(id);
+  }
+
   /** Returns the files it has written; empty if it has written none. */
   public Optional<ManagedFolder> files(String id) {
     Path files = files(folder.resolve(one(id).id()));

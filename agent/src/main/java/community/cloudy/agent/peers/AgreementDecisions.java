@@ -204,6 +204,11 @@ public final class AgreementDecisions implements AgreementExchange.Owner {
       granted = TunnelHost.withSlot(granted, store);
     } else if (request.kind().equals(Agreement.BACKUP)) {
       checkTerms(granted);
+      for (ServiceModule<?, ?> module : modules.all()) {
+        String id = module.descriptor().id();
+        JsonNode current = modules.settings(id).map(it -> it.json()).orElseGet(Json::object);
+        module.checkGrant(granted, current, modules.folderOf(id));
+      }
     }
     store.put(granted.withNote(Agreement.UNSENT, "yes"));
   }

@@ -30,6 +30,7 @@ import community.cloudy.services.spi.peer.Agreement;
 import community.cloudy.services.spi.peer.PeerRoute;
 import community.cloudy.services.spi.restore.Recovery;
 import community.cloudy.settings.Values;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -122,6 +123,12 @@ public final class CopiesModule implements ServiceModule<CopiesSettings, Copies>
     return List.of(
         new PeerRoute<>(
             "/", PeerRoute.Callers.ANYBODY, (copies, caller, exchange) -> copies.answer(exchange)));
+  }
+
+  @Override
+  public void checkGrant(Agreement backup, JsonNode current, Path folder) {
+    String chosen = current.path("offer").path("folder").asText("");
+    Store.requireSpace(chosen.isEmpty() ? folder : Path.of(chosen), Copies.room(backup.terms()), 0);
   }
 
   /** Turns the offer on. The grant raises it further if the room does not fit. */

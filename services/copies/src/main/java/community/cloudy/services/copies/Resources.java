@@ -240,7 +240,11 @@ final class Resources {
 
   static long room(String text) {
     try {
-      return Values.bytes(text);
+      long bytes = Values.bytes(text);
+      if (bytes <= 0) {
+        throw new ServiceException(Code.INVALID, Message.of("copies-quota-empty"));
+      }
+      return bytes;
     } catch (IllegalArgumentException e) {
       throw new ServiceException(Code.INVALID, Message.of("part-quota-invalid", e), e);
     }

@@ -8,6 +8,7 @@ import community.cloudy.services.spi.peer.Agreement;
 import community.cloudy.services.spi.peer.PeerRoute;
 import community.cloudy.services.spi.restore.Recovery;
 import community.cloudy.services.spi.settings.SettingsException.Problem;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -147,6 +148,15 @@ public interface ServiceModule<C extends Record, I extends ServiceInstance<C>> {
   default Optional<ObjectNode> backupSettings(Agreement backup, JsonNode current) {
     return Optional.empty();
   }
+
+  /**
+   * Throws {@link ServiceException} if this node could not keep its part of a backup agreement that
+   * its owner is about to grant. The module need not run.
+   *
+   * @param current its settings now, as JSON
+   * @param folder its state folder, which may not exist yet
+   */
+  default void checkGrant(Agreement backup, JsonNode current, Path folder) {}
 
   /**
    * Returns the interfaces of running modules, or {@code Apps}, that it needs before {@link

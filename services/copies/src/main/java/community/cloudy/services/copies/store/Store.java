@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The room that this node offers, and the door to it. Thread-safe.
@@ -265,7 +267,35 @@ public final class Store implements AutoCloseable {
     agreements.grant(guest);
   }
 
-  /** Returns the bytes to offer if the node is a backup neighbour whose new quota does not fit. */
+  /** Refuses a larger quota that the disk cannot hold beside what the others may still bring. */
+  private void requireSpace(Guest guest, long room) {
+    if (room > agreements.quota(guest).orElse(0L)) {
+      long used = guests.guests().stream().mapToLong(it -> guests.blobs(it).used()).sum();
+      requireSpace(guests.folder(), room, roomOfOthers(guest) - used);
+    }
+  }
+
+  /**
+   * Refuses a quota unless the disk of {@code folder} has it free, beside {@code promised} bytes.
+   */
+  public static void requireSpace(Path folder, long room, long promised) {
+    Path existing =
+        Stream.iterate(folder.toAbsolutePath(), Path::getParent)
+            .filter(Files::exists)
+            .findFirst()
+            .orElseThrow();
+    long left = DiskFloor.USUAL.room(existing) - promised;
+    if (room > left) {
+      throw new ServiceException(
+          Code.CONFLICT,
+          Message.of("copies-disk-too-small", Size.text(Math.max(0, left)), Size.text(room)));
+    }
+  }
+
+  /**
+   * Returns the bytes to offer if the node is a backup neighbour whose new quota does not fit.
+   * Refuses one that the disk cannot hold.
+   */
   public Optional<Long> offerNeeded(String node, long room) {
     return offerNeeded(guests.candidate(node, agreements.requests()), room);
   }
@@ -276,6 +306,7 @@ public final class Store implements AutoCloseable {
   }
 
   private Optional<Long> offerNeeded(Guest guest, long room) {
+    requireSpace(guest, room);
     return agreements
         .backup(guest)
         .map(any -> roomOfOthers(guest) + room)
