@@ -26,9 +26,12 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -55,6 +58,7 @@ public final class NodeBackup {
   private final StackFolders stacks;
   private final Inventory inventory;
   private final Set<Path> leftOut;
+  private final List<Path> secrets;
   private final Optional<Consumer<Path>> unread;
   private final Consumer<Message> notes;
   private final EntryCheck check = new EntryCheck();
@@ -74,14 +78,18 @@ public final class NodeBackup {
 
   private NodeBackup(
       OutputStream out,
-      Inventory inventory,
+      AgentConfig config,
       Set<Path> leftOut,
       Optional<Consumer<Path>> unread,
       Consumer<Message> notes) {
     tar = new TarArchiveOutputStream(out, StandardCharsets.UTF_8.name());
     tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
     tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
-    this.inventory = inventory;
+    inventory = Inventory.of(config);
+    secrets =
+        Stream.concat(config.secretFiles(), config.containers().registryCredentialsFile().stream())
+            .map(it -> it.toAbsolutePath().normalize())
+            .toList();
     stacks = new StackFolders(inventory.root());
     this.leftOut = new HashSet<>(leftOut);
     this.leftOut.addAll(inventory.notSaved());
@@ -107,9 +115,7 @@ public final class NodeBackup {
       Set<Path> leftOut = Set.of(to.toRealPath());
       long files;
       try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(to), BUFFER)) {
-        files =
-            new NodeBackup(out, Inventory.of(config), leftOut, Optional.empty(), notes)
-                .write(saved);
+        files = new NodeBackup(out, config, leftOut, Optional.empty(), notes).write(saved);
       }
       try (FileChannel file = FileChannel.open(to, StandardOpenOption.WRITE)) {
         file.force(true);
@@ -132,12 +138,7 @@ public final class NodeBackup {
 
     List<Path> unread = new ArrayList<>();
     long unused =
-        new NodeBackup(
-                out,
-                Inventory.of(config),
-                Set.of(),
-                Optional.of(unread::add),
-                it -> log.warn("{}", it))
+        new NodeBackup(out, config, Set.of(), Optional.of(unread::add), it -> log.warn("{}", it))
             .write(saved);
     return unread;
   }
@@ -153,13 +154,28 @@ public final class NodeBackup {
 
   private long write(Saved saved) throws IOException {
     head(saved);
-    tree(saved.config().resolveSibling("").normalize(), Path.of(Saved.CONFIG));
+    configuration(saved.config().resolveSibling("").normalize());
     tree(inventory.root(), Path.of(Saved.STATE));
     goodCopies();
     check.end();
     tar.finish();
     tar.flush();
     return files;
+  }
+
+  /** Secret files from elsewhere go into its folder, because a restore writes nowhere else. */
+  private void configuration(Path folder) throws IOException {
+    Map<String, Path> elsewhere = new TreeMap<>();
+    secrets.stream()
+        .filter(it -> !it.startsWith(folder) && !it.startsWith(inventory.root()))
+        .filter(it -> Files.isRegularFile(it) && Files.isReadable(it))
+        .forEach(it -> elsewhere.put("saved" + it.toString().replace('/', '_'), it));
+    // An earlier restore may have left one.
+    elsewhere.keySet().forEach(name -> leftOut.add(folder.resolve(name)));
+    tree(folder, Path.of(Saved.CONFIG));
+    for (Map.Entry<String, Path> it : elsewhere.entrySet()) {
+      file(it.getValue(), entry(it.getValue(), Saved.CONFIG + "/" + it.getKey()));
+    }
   }
 
   /** A restored node finds the same damage, so it needs the same remedy. */

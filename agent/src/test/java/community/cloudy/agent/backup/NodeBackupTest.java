@@ -111,6 +111,24 @@ final class NodeBackupTest {
   }
 
   @Test
+  void aSecretFileFromElsewhereComesBackInTheConfigurationsFolder() throws IOException {
+    Path secret = folder.resolve("srv/rpc.secret");
+    String name = "saved" + secret.toString().replace('/', '_');
+    put(secret, "the new secret of the clients");
+    Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
+    put(config.resolveSibling(name), "of an earlier restore");
+    put(
+        config.resolveSibling("conf.d/60-rpc.yaml"),
+        "gossip: {rpc: '127.0.0.1:7373', rpc_auth_file: %s}".formatted(secret));
+    save();
+    moveAway();
+
+    restore();
+
+    assertThat(config.resolveSibling(name)).hasSameTextualContentAs(secret);
+  }
+
+  @Test
   void aRestoredGoodCopyKeepsItsDate() throws IOException {
     put(state.resolve("identity/backups.key"), "\0\0");
     Path copy = state.resolve("last-good/identity/backups.key");
