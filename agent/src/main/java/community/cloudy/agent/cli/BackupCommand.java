@@ -384,11 +384,12 @@ final class BackupCommand implements Runnable {
     if (allow != null) {
       allow.forEach(body.putArray("allow")::add);
     }
-    if (as.isPresent() && !overwrite && !keep && StackDecision.someoneIsThere(cloudy)) {
+    if (as.isPresent() && !overwrite && !keep) {
+      boolean isScript = !StackDecision.someoneIsThere(cloudy);
       confirmClone(
           as.get(),
           cloudy.client().get(path(id)),
-          question -> new Questions(cloudy, false).agree("--keep-shared", question, false));
+          question -> new Questions(cloudy, isScript).agree("--keep-shared", question, false));
     }
     as.ifPresent(name -> body.put("as", name));
     if (takeOver) {
@@ -425,9 +426,13 @@ final class BackupCommand implements Runnable {
                     .filter(it -> it.startsWith("/")))
             .collect(Collectors.joining(", "));
     String question =
-        "%s may write to the live files of %s in %s. Continue?".formatted(clone, original, shared);
+        "%s would share the live files of %s in %s. Continue?".formatted(clone, original, shared);
     if (!clone.equals(original) && !shared.isEmpty() && !agrees.test(Printable.of(question))) {
-      throw new CliException(Cloudy.FAILED, "Nothing was restored.");
+      throw new CliException(
+          Cloudy.FAILED,
+          Printable.of(
+              "Nothing was restored. To let %s share %s, add --keep-shared."
+                  .formatted(clone, shared)));
     }
   }
 

@@ -27,6 +27,6 @@ final class BackupCommandTest {
 
     assertThat(asked).singleElement().asString().contains("of tv in /srv/photos, /srv/films.");
     assertThatThrownBy(() -> BackupCommand.confirmClone("trial", sharing, any -> false))
-        .hasMessage("Nothing was restored.");
+        .hasMessageContainingAll("Nothing was restored.", "/srv/photos", "--keep-shared");
   }
 }
