@@ -40,7 +40,7 @@ export const containers = texts(
     bringDown: 'Stop',
     downLoses: (name: string) => `${name} stops for everyone who uses it. Its data is kept.`,
     removeStackLoses: (name: string) =>
-      `The stack ${name} and its containers are removed. Its data is kept in volumes.`,
+      `The stack ${name} and its containers are removed. Its data is kept: add it again under the same name to get it back.`,
     removeData: 'Delete, with its data',
     removeDataLoses: (name: string) =>
       `The stack ${name} and everything people stored in it are deleted. A backup is made first.`,
@@ -126,7 +126,7 @@ export const containers = texts(
     bringDown: 'Atura',
     downLoses: (name) => `${name} s’atura per a tothom qui l’utilitza. Les dades es conserven.`,
     removeStackLoses: (name) =>
-      `S’eliminen l’aplicació ${name} i els seus contenidors. Les dades es conserven als volums.`,
+      `S’eliminen l’aplicació ${name} i els seus contenidors. Les dades es conserven: per a recuperar-les, torneu-la a afegir amb el mateix nom.`,
     removeData: 'Suprimeix, amb les dades',
     removeDataLoses: (name) =>
       `Se suprimeixen l’aplicació ${name} i tot el que s’hi ha desat. Abans se’n fa una còpia de seguretat.`,
@@ -214,7 +214,7 @@ export const containers = texts(
     bringDown: 'Detener',
     downLoses: (name) => `${name} se detiene para todos los que lo usan. Los datos se conservan.`,
     removeStackLoses: (name) =>
-      `Se eliminan la aplicación ${name} y sus contenedores. Los datos se conservan en los volúmenes.`,
+      `Se eliminan la aplicación ${name} y sus contenedores. Los datos se conservan: para recuperarlos, vuelva a añadirla con el mismo nombre.`,
     removeData: 'Eliminar, con sus datos',
     removeDataLoses: (name) =>
       `Se eliminan la aplicación ${name} y todo lo guardado en ella. Antes se hace una copia de seguridad.`,

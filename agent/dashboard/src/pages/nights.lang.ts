@@ -24,7 +24,7 @@ export const nights = texts(
       'failed restore': 'left by a failed restore',
     } as Record<string, string>,
     restoreLoses: (stack: string, when: string) =>
-      `All data of ${stack} will be as it was in this backup: ${when}. What is there now is backed up first, so you can get it back.`,
+      `All data and settings of ${stack}, with its Compose file, will be as they were in this backup: ${when}. What is there now is backed up first, so you can get it back.`,
     restoreAll: 'Restore the whole app',
     replace: 'Restore in place',
     copy: 'Restore as a copy',
@@ -74,7 +74,7 @@ export const nights = texts(
       'failed restore': 'd’una restauració fallida',
     },
     restoreLoses: (stack, when) =>
-      `Totes les dades de ${stack} tornaran a ser com en aquesta còpia: ${when}. Abans es fa una còpia del que hi ha ara, i ho podreu recuperar.`,
+      `Totes les dades i la configuració de ${stack}, amb el fitxer Compose, tornaran a ser com en aquesta còpia: ${when}. Abans es fa una còpia del que hi ha ara, i ho podreu recuperar.`,
     restoreAll: 'Restaura tota l’aplicació',
     replace: 'Restaura-la al seu lloc',
     copy: 'Restaura-la en una de nova',
@@ -123,7 +123,7 @@ export const nights = texts(
       'failed restore': 'de una restauración fallida',
     },
     restoreLoses: (stack, when) =>
-      `Todos los datos de ${stack} volverán a ser como en esta copia: ${when}. Antes se hace una copia de lo que hay ahora, y podrá recuperarlo.`,
+      `Todos los datos y la configuración de ${stack}, con su archivo Compose, volverán a ser como en esta copia: ${when}. Antes se hace una copia de lo que hay ahora, y podrá recuperarlo.`,
     restoreAll: 'Restaurar toda la aplicación',
     replace: 'Restaurar en su sitio',
     copy: 'Restaurar en una nueva',
