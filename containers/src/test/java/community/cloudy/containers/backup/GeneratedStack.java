@@ -13,11 +13,12 @@ import java.util.stream.Collectors;
 
 /**
  * The stack that a seed stands for. Seeds 1 to 3, 4 to 6 and so on together have every origin, and
- * every kind of mount with each of its variants.
+ * every kind of mount with each of its variants. Each fifth seed is an app of a store.
  *
  * @param root has its host folders
  */
-record GeneratedStack(Path root, Origin origin, List<String> services, List<Mount> mounts) {
+record GeneratedStack(
+    long seed, Path root, Origin origin, List<String> services, List<Mount> mounts) {
   static final String NAME = "made";
 
   /** Busybox with a {@code VOLUME} at {@link #IMAGE_VOLUME}. */
@@ -33,7 +34,8 @@ record GeneratedStack(Path root, Origin origin, List<String> services, List<Moun
   enum Origin {
     CREATED,
     ADOPTED,
-    ADOPTED_AND_APPLIED
+    ADOPTED_AND_APPLIED,
+    IMPORTED
   }
 
   enum Kind {
@@ -117,7 +119,9 @@ record GeneratedStack(Path root, Origin origin, List<String> services, List<Moun
         boolean fixed = kind == Kind.CONFIG || kind == Kind.SECRET;
         writable.add(new Mount(kind, variant, fixed, random.nextBoolean(), users));
         Mount readOnly = new Mount(kind, variant, true, random.nextBoolean(), users);
-        if (random.nextInt(10) == 0
+        boolean isUsual =
+            kind == Kind.HOST && (variant == Variant.PLAIN || variant == Variant.FILE);
+        if ((random.nextInt(10) == 0 || (isUsual && seed % 3 != 0))
             && variant != Variant.CACHE
             && readOnly.is(Kind.NAMED, Kind.BOUND, Kind.RELATIVE, Kind.UPLOADED, Kind.HOST)) {
           mounts.add(readOnly);
@@ -132,23 +136,57 @@ record GeneratedStack(Path root, Origin origin, List<String> services, List<Moun
         mounts.add(writable.get(i));
       }
     }
+    if (seed % 5 == 0) {
+      // A store's paths become volumes, and the image's volume is in no file.
+      origin = Origin.IMPORTED;
+      mounts = new ArrayList<>(writable);
+      mounts.removeIf(
+          it ->
+              it.variant() != Variant.PLAIN
+                  || !it.is(Kind.NAMED, Kind.ANONYMOUS, Kind.IMAGE, Kind.RELATIVE));
+    }
     mounts.removeIf(it -> !wanted.test(it.name()));
-    return new GeneratedStack(root, origin, services, mounts);
+    return new GeneratedStack(seed, root, origin, services, mounts);
+  }
+
+  /** Tells whether it has a further service, of two containers with {@link #IMAGE_VOLUME}. */
+  boolean isScaled() {
+    return seed % 5 == 1 || seed % 5 == 4;
+  }
+
+  boolean isUpdated() {
+    return origin != Origin.ADOPTED && (seed / 3) % 2 == 1;
+  }
+
+  /** Returns the script that writes into each container, beside its mounts. */
+  String insideContainers() {
+    return "mkdir -p /app/empty; chown 5:6 /bin"
+        + (seed % 4 >= 2 ? "; for n in $(seq 60); do echo $n >/app/upload-$n; done" : "")
+        + (hasDatabaseInside() ? "; echo rows >/app/db.sqlite3" : "");
+  }
+
+  boolean hasDatabaseInside() {
+    return seed % 7 == 2;
+  }
+
+  /** Tells whether the owner excludes a mount from its backups. */
+  boolean excludes(Mount mount) {
+    return seed % 4 == 2 && mount.is(Kind.HOST) && mount.variant() == Variant.PLAIN;
   }
 
   List<Mount> mounts(Predicate<Mount> wanted) {
     return mounts.stream().filter(wanted).toList();
   }
 
-  /** Returns the folder for what a mount has on the host. No backup holds a read-only one's. */
-  Path host(Mount mount) {
-    return root.resolve(mount.readOnly() ? "outside" : "host");
+  /** Returns the folder for what the mounts have on the host. */
+  Path host() {
+    return root.resolve("host");
   }
 
   /** Returns a mount's path as the Compose file has it; empty for those of the engine. */
   String path(Mount mount) {
     return switch (mount.kind()) {
-      case HOST, BOUND -> host(mount).resolve(mount.name()).toString();
+      case HOST, BOUND -> host().resolve(mount.name()).toString();
       case RELATIVE, UPLOADED, CONFIG, SECRET -> "./" + mount.name();
       default -> "";
     };
@@ -158,10 +196,17 @@ record GeneratedStack(Path root, Origin origin, List<String> services, List<Moun
     Function<Mount, String> file = it -> "%s: {file: %s}".formatted(it.name(), path(it));
     return "services:\n%svolumes: {%s}\nconfigs: {%s}\nsecrets: {%s}\n"
         .formatted(
-            services.stream().map(this::service).collect(Collectors.joining()),
+            services.stream().map(this::service).collect(Collectors.joining()) + scaled(),
             join(mounts, this::volume),
             join(mounts(it -> it.is(Kind.CONFIG)), file),
             join(mounts(it -> it.is(Kind.SECRET)), file));
+  }
+
+  private String scaled() {
+    return isScaled()
+        ? "  w: {image: '%s', network_mode: none, command: [sh, -c, \"%s\"], deploy: {replicas: 2}}\n"
+            .formatted(IMAGE, COMMAND)
+        : "";
   }
 
   private String service(String name) {

@@ -1,19 +1,26 @@
 package community.cloudy.containers.backup;
 
 import static community.cloudy.containers.backup.GeneratedStack.NAME;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.apps.AppFolder;
 import community.cloudy.containers.backup.GeneratedStack.Kind;
 import community.cloudy.containers.backup.GeneratedStack.Mount;
 import community.cloudy.containers.backup.GeneratedStack.Origin;
 import community.cloudy.containers.backup.GeneratedStack.Variant;
+import community.cloudy.containers.engine.ComposeLabels;
+import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.policy.Grant;
+import community.cloudy.containers.stacks.Saving;
+import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Wanted;
+import community.cloudy.containers.stores.StoreReading;
 import community.cloudy.gossip.serf.host.Exec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,9 +29,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -33,9 +43,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What the containers of a generated stack see comes back from its backup, or the backup status has
- * named it. {@code -Dstacks.seeds=200} tries more, {@code -Dstacks.seed=7} begins with that seed,
- * and {@code -Dstacks.mounts='host-.*'} keeps only the mounts with such names. {@code
+ * All files that the containers of a generated stack see come back from its backup, unless the test
+ * has excluded them. {@code -Dstacks.seeds=200} tries more, {@code -Dstacks.seed=7} begins with
+ * that seed, and {@code -Dstacks.mounts='host-.*'} keeps only the mounts with such names. {@code
  * -Dstacks.short=true} restores only on an empty engine.
  */
 final class GeneratedStacksIT {
@@ -63,8 +73,9 @@ final class GeneratedStacksIT {
       """;
   private static final String LIST =
       """
-      mkdir -p /m
-      find /m -name 'tmpfs*' -prune -o -exec stat -c "%n $1" {} + -type f -exec md5sum {} +
+      find / \\( -path /proc -o -path /sys -o -path /dev -o -path /etc/hosts -o -path /etc/hostname \\
+        -o -path /etc/resolv.conf -o -name 'tmpfs*' \\) -prune \\
+        -o -exec stat -c "%n $1" {} + -type f -exec md5sum {} +
       """;
 
   @TempDir Path temp;
@@ -74,6 +85,7 @@ final class GeneratedStacksIT {
   private SavingNode node;
   private GeneratedStack stack;
   private Path home;
+  private StackFiles uploaded;
   private String step = "start";
 
   @BeforeAll
@@ -97,10 +109,10 @@ final class GeneratedStacksIT {
   static LongStream seeds() {
     long first = Long.getLong("stacks.seed", 1);
     long count = Long.getLong("stacks.seeds", System.getProperty("stacks.seed") == null ? 3 : 1);
-    // Seed 12 has archives, and a disk inside a bound volume.
+    // Seed 5 is imported. Seed 12 has archives, and a disk inside a bound volume.
     return LongStream.concat(
             LongStream.range(first, first + count),
-            System.getProperty("stacks.seed") == null ? LongStream.of(12) : LongStream.empty())
+            System.getProperty("stacks.seed") == null ? LongStream.of(5, 12) : LongStream.empty())
         .distinct();
   }
 
@@ -149,50 +161,92 @@ final class GeneratedStacksIT {
 
   private void backUpAndRestore() throws Exception {
     List<String> outside = outside();
+    writeInside();
     write(WRITE);
+    if (stack.isUpdated()) {
+      update();
+    }
     List<String> saved = list();
     step = "backup";
+    List<Mount> excluded = stack.mounts(stack::excludes);
+    excluded.forEach(it -> node.backups().coverage().choose(NAME, List.of("" + source(it)), false));
     String id = node.backups().create(NAME, "asked", Progress.NONE).id();
-    List<Mount> named = named();
+    checkStatus();
     if (!Boolean.getBoolean("stacks.short")) {
       restoreTest(id);
-      restoreInPlace(id, saved, named);
+      restoreInPlace(id, saved, excluded);
     }
 
     step = "restore on an empty engine";
-    loseAllBut(named);
+    loseAll();
     restore(id, false);
-    compare(saved, list(), it -> !named.contains(it));
+    compare(saved, list(), it -> !excluded.contains(it));
 
     step = "outside the stack";
     compare("files", outside, outside());
   }
 
-  private void restoreInPlace(String id, List<String> saved, List<Mount> named) throws Exception {
+  private void restoreInPlace(String id, List<String> saved, List<Mount> excluded)
+      throws Exception {
     step = "restore that keeps shared places";
     write(CHANGE);
     List<String> changed = list();
     restore(id, false);
     List<String> restored = list();
-    compare(changed, restored, Mount::isShared);
-    compare(saved, restored, it -> !it.isShared() && !named.contains(it));
+    compareMounts(changed, restored, Mount::isShared);
+    compare(saved, restored, it -> !it.isShared() && !excluded.contains(it));
 
     step = "restore that overwrites them";
     restore(id, true);
-    compare(saved, list(), it -> !named.contains(it));
+    compare(saved, list(), it -> !excluded.contains(it));
   }
 
-  /** Returns what the status names. If that could be anything, an empty backup would pass. */
-  private List<Mount> named() {
-    List<Mount> named = new ArrayList<>();
-    for (String path : node.backups().coverage().of(NAME).missing().keySet()) {
-      List<Mount> meant = stack.mounts(it -> List.of(source(it), real(it)).contains(Path.of(path)));
-      if (meant.stream().noneMatch(it -> it.isFile() && it.isShared() && !it.readOnly())) {
-        fault("the status names " + path + ", which is no writable file of the host");
+  /** Uploads the same files with another command, which replaces each container. */
+  private void update() throws Exception {
+    step = "update";
+    List<String> before = list();
+    String compose = new String(uploaded.read(StackFiles.COMPOSE).orElseThrow(), UTF_8);
+    StackFiles next = uploaded.with(StackFiles.COMPOSE, compose.replace("10000", "10001"));
+    try {
+      Saving saving = node.backups().saving(NAME, Progress.NONE);
+      node.stacks().update(NAME, next, Optional.empty(), "anna", saving, Progress.NONE);
+    } catch (StackException e) {
+      if (!stack.hasDatabaseInside() || !e.getMessage().contains("a:/app")) {
+        throw e;
       }
-      named.addAll(meant);
+      compare(before, list(), any -> true);
+      return;
     }
-    return named;
+    compareMounts(before, list(), any -> true);
+    // What was outside the mounts must come back by the command that the manual gives.
+    for (Map.Entry<String, String> container : containers().entrySet()) {
+      Exec.run(
+          "sh",
+          "-ec",
+          "$0 -H $1 cp - $2:/ <$(ls $3/*_$4.tar)",
+          "docker",
+          node.dockerd().host(),
+          container.getValue(),
+          temp.resolve("node/stacks/.replaced/" + NAME).toString(),
+          container.getKey());
+    }
+    compare(before, list(), any -> true);
+  }
+
+  /** Everything can be saved, so the status may name only a database that has no volume. */
+  private void checkStatus() {
+    Set<String> missing = node.backups().coverage().of(NAME).missing().keySet();
+    if (!missing.isEmpty()) {
+      fault("the status names " + missing);
+    }
+    String inside = node.stacks().storage().layers().problem(NAME).map(Object::toString).orElse("");
+    if (inside.contains("a:/app") != stack.hasDatabaseInside()) {
+      fault("of data inside containers, the status says: " + inside);
+    }
+    if (!inside.isEmpty()) {
+      // Otherwise no restore may replace the containers.
+      Set<String> unused = node.stacks().storage().layers().setDisposable(NAME, true);
+    }
   }
 
   private void restoreTest(String id) throws Exception {
@@ -201,9 +255,7 @@ final class GeneratedStacksIT {
     try {
       node.backups().tryOut(id, Progress.NONE);
     } catch (RuntimeException e) {
-      if (node.backups().coverage().of(NAME).missing().isEmpty()) {
-        fault(e.toString());
-      }
+      fault(e.toString());
     }
     compare(live, list("%i %z"), any -> true);
   }
@@ -216,19 +268,21 @@ final class GeneratedStacksIT {
   }
 
   private void start() throws Exception {
-    boolean created = stack.origin() == Origin.CREATED;
+    boolean created = stack.origin() == Origin.CREATED || stack.origin() == Origin.IMPORTED;
     home = created ? node.stacks().queries().home(NAME) : temp.resolve(NAME);
     file(temp.resolve("outside/sentinel/file"));
     Files.createDirectories(temp.resolve("host"));
     Files.createDirectories(home);
-    StackFiles files = StackFiles.of(stack.compose());
-    for (Mount mount : stack.mounts()) {
+    StackFiles files =
+        stack.origin() == Origin.IMPORTED ? imported() : StackFiles.of(stack.compose());
+    for (Mount mount : stack.mounts(any -> stack.origin() != Origin.IMPORTED)) {
       if (mount.is(Kind.UPLOADED, Kind.CONFIG, Kind.SECRET) && !mount.leadsElsewhere()) {
         files = files.with(mount.name() + (mount.isFile() ? "" : "/etc/settings.ini"), "a=1\n");
       } else {
         prepare(mount);
       }
     }
+    uploaded = files;
     grants.forEach(it -> node.stacks().grant(NAME, it, "anna"));
     if (created) {
       node.stacks().create(NAME, files, "anna", Progress.NONE);
@@ -247,6 +301,19 @@ final class GeneratedStacksIT {
     if (stack.origin() == Origin.ADOPTED_AND_APPLIED) {
       node.stacks().apply(NAME, "anna", Progress.NONE);
     }
+  }
+
+  private StackFiles imported() throws IOException {
+    Path app = Files.createDirectories(temp.resolve("store/" + NAME));
+    Files.writeString(
+        app.resolve("docker-compose.yml"),
+        stack.compose() + "name: made\nx-casaos: {main: a, title: {en_us: Made}}\n");
+    AppFolder folder = StoreReading.one(app).folder();
+    return new StackFiles(
+        new TreeMap<>(
+            community.cloudy.containers.apps.Form.fill(
+                    folder, Map.of(), port -> true, new Random(1))
+                .content(Map.of())));
   }
 
   private boolean isClassic() {
@@ -284,7 +351,7 @@ final class GeneratedStacksIT {
   private Path real(Mount mount) {
     String name = mount.name() + ".real";
     if (mount.leadsElsewhere()) {
-      return stack.host(mount).resolve("elsewhere").resolve(name);
+      return stack.host().resolve("elsewhere").resolve(name);
     }
     return mount.variant() == Variant.SIBLING ? source(mount).resolveSibling(name) : source(mount);
   }
@@ -294,14 +361,13 @@ final class GeneratedStacksIT {
     return Files.writeString(path, "was here\n");
   }
 
-  /** What the status has named, its owner has saved in another way. */
-  private void loseAllBut(List<Mount> named) throws Exception {
-    unmount(disks.stream().filter(it -> !it.startsWith(temp.resolve("outside"))).toList());
+  private void loseAll() throws Exception {
+    unmount(disks);
     node.stacks().remove(NAME, false, Progress.NONE);
     for (String volume : node.dockerd().docker("volume", "ls", "-q").lines().toList()) {
       node.dockerd().docker("volume", "rm", volume);
     }
-    for (Mount mount : stack.mounts(it -> !it.readOnly() && !named.contains(it))) {
+    for (Mount mount : stack.mounts()) {
       Exec.run("rm", "-rf", source(mount).toString(), real(mount).toString());
     }
     SafeFile.deleteTree(home);
@@ -314,10 +380,33 @@ final class GeneratedStacksIT {
     }
   }
 
+  /** Returns the ids of the containers, by service and number. */
+  private Map<String, String> containers() {
+    Map<String, String> ids = new TreeMap<>();
+    for (Container it : node.engine().containers().list(Map.of(ComposeLabels.PROJECT, NAME))) {
+      String number = it.labels().get("com.docker.compose.container-number");
+      ids.put(it.service() + (number.equals("1") ? "" : "--" + number), it.id());
+    }
+    return ids;
+  }
+
+  private void writeInside() throws Exception {
+    for (Map.Entry<String, String> container : containers().entrySet()) {
+      exec(container, stack.insideContainers(), List.of());
+    }
+  }
+
   private void write(String script) throws Exception {
-    for (String service : stack.services()) {
-      List<Mount> own = stack.mounts(it -> !it.readOnly() && it.services().contains(service));
-      exec(service, script, own.stream().map(Mount::target).toList());
+    for (Map.Entry<String, String> container : containers().entrySet()) {
+      String name = container.getKey();
+      List<String> targets = new ArrayList<>(List.of("/app"));
+      stack
+          .mounts(it -> !it.readOnly() && it.services().contains(name))
+          .forEach(it -> targets.add(it.target()));
+      if (name.startsWith("w")) {
+        targets.add(GeneratedStack.IMAGE_VOLUME);
+      }
+      exec(container, script, targets);
     }
   }
 
@@ -327,8 +416,10 @@ final class GeneratedStacksIT {
 
   private List<String> list(String format) throws Exception {
     List<String> lines = new ArrayList<>();
-    for (String service : stack.services()) {
-      exec(service, LIST, List.of(format)).lines().forEach(it -> lines.add(service + " " + it));
+    for (Map.Entry<String, String> container : containers().entrySet()) {
+      exec(container, LIST, List.of(format))
+          .lines()
+          .forEach(it -> lines.add(container.getKey() + " " + it));
     }
     return lines;
   }
@@ -338,8 +429,9 @@ final class GeneratedStacksIT {
     return Exec.run("find", folder, "-printf", "%P %i %U:%G %m %s %T@\\n").lines().toList();
   }
 
-  private String exec(String service, String script, List<String> arguments) throws Exception {
-    String container = node.dockerd().container(NAME, service);
+  private String exec(Map.Entry<String, String> named, String script, List<String> arguments) {
+    String service = named.getKey();
+    String container = named.getValue();
     List<String> command =
         new ArrayList<>(List.of("exec", "-e", "OUTSIDE=" + temp.resolve("outside"), container));
     command.addAll(
@@ -350,12 +442,26 @@ final class GeneratedStacksIT {
             () -> node.dockerd().docker(command.toArray(String[]::new)), it -> !it.equals("early"));
   }
 
+  /** Compares these mounts, and all that is in none. */
   private void compare(List<String> expected, List<String> found, Predicate<Mount> counts) {
+    compareMounts(expected, found, counts);
+    Predicate<String> outside = line -> stack.mounts(it -> isIn(it, line)).isEmpty();
+    compare(
+        "a container",
+        expected.stream().filter(outside).toList(),
+        found.stream().filter(outside).toList());
+  }
+
+  private void compareMounts(List<String> expected, List<String> found, Predicate<Mount> counts) {
     for (Mount mount : stack.mounts(counts)) {
-      Predicate<String> in = line -> line.matches(".* " + mount.target() + "([ /].*)?");
+      Predicate<String> in = line -> isIn(mount, line);
       compare(
           mount.name(), expected.stream().filter(in).toList(), found.stream().filter(in).toList());
     }
+  }
+
+  private static boolean isIn(Mount mount, String line) {
+    return Stream.of(" ", "/").anyMatch(end -> (line + " ").contains(" " + mount.target() + end));
   }
 
   private void compare(String what, List<String> expected, List<String> found) {
