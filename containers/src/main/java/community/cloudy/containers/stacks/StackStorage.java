@@ -54,6 +54,10 @@ public final class StackStorage {
    */
   public static void awaitData(Path root, String name, boolean isChosen) throws IOException {
     changeOffline(root, name, it -> HoldCheck.awaitingData(it, isChosen));
+    if (StackNames.isOne(name)) {
+      // The hold stands for the volumes of the old box.
+      KnownVolumes.forget(recordFolder(root, name));
+    }
   }
 
   /**
@@ -105,6 +109,7 @@ public final class StackStorage {
           root,
           name,
           it -> it.withApplied(later.get()).with(Operation.NONE).withExchange(Optional.empty()));
+      KnownVolumes.forget(recordFolder(root, name));
     }
   }
 
@@ -121,8 +126,6 @@ public final class StackStorage {
       if (!Files.getOwner(file).equals(owner)) {
         Files.setOwner(file, owner);
       }
-      // They were the old box's.
-      KnownVolumes.forget(file.resolveSibling(""));
     }
   }
 

@@ -306,6 +306,18 @@ final class DataSafetyIT {
   }
 
   @Test
+  void aNodeBackupAloneStartsNoStackOnEmptyVolumes() throws Exception {
+    create(app("true", "'data:/data'"));
+    node.dockerd().docker("rm", "-f", node.dockerd().container(NAME, "app"));
+    node.dockerd().docker("volume", "rm", "shop_data");
+
+    StackStorage.dropOperations(temp.resolve("node/stacks"));
+    node.stacksAnew(temp.resolve("node")).restore();
+
+    assertThat(node.engine().volumes().find("shop_data")).isEmpty();
+  }
+
+  @Test
   void onlyStartEmptyStartsAStackThatWaitsForItsBackup() throws Exception {
     create(app(":", "'data:/data'"));
     node.stacks().down(NAME, Progress.NONE);
