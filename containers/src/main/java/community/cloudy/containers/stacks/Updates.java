@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -408,14 +409,16 @@ final class Updates {
     Map<String, byte[]> written = new WritableFiles(name, store).changed(journal.applied());
     written.keySet().removeAll(given);
     StackFiles applied = versions.files(journal.applied());
-    List<String> outgrown = beyondVersions(name, journal.applied());
-    if (!written.isEmpty() || !outgrown.isEmpty()) {
+    Set<String> dropped = new HashSet<>(beyondVersions(name, journal.applied()));
+    dropped.addAll(
+        applied.only(new WritableFiles(name, store).deleted(journal.applied())).content().keySet());
+    if (!written.isEmpty() || !dropped.isEmpty()) {
       new WritableFiles(name, store).noteWritten(written.keySet());
       int version =
           newVersions.keep(
               name,
               journal,
-              applied.with(written).only(it -> !outgrown.contains(it)),
+              applied.with(written).only(it -> !dropped.contains(it)),
               versions.runText(journal.applied()),
               versions.images(journal.applied()),
               by);

@@ -55,10 +55,17 @@ record UploadedFiles(String name, StackStore store) {
     }
     StackFiles applied = store.versions(name).files(version);
     Map<String, Outcome> outcomes = new TreeMap<>();
-    given
-        .only(mayBeWritten())
-        .content()
-        .forEach((file, bytes) -> outcomes.put(file, outcome(file, bytes, applied.read(file))));
+    Map<String, String> hashes = hashes();
+    Predicate<String> deleted = new WritableFiles(name, store).deleted(version);
+    for (Map.Entry<String, byte[]> it : given.only(mayBeWritten()).content().entrySet()) {
+      String file = it.getKey();
+      Optional<String> last = Optional.ofNullable(hashes.get(file));
+      outcomes.put(
+          file,
+          deleted.test(file)
+              ? ofDeleted(it.getValue(), last.or(() -> applied.read(file).map(Sha256::of)))
+              : outcome(file, it.getValue(), last, applied.read(file)));
+    }
     List<String> kept = with(outcomes, Outcome.KEPT);
     List<String> same = with(outcomes, Outcome.SAME);
     return new Merge(
@@ -81,7 +88,14 @@ record UploadedFiles(String name, StackStore store) {
         .or(it -> isWhole && !it.matches("[^/]*(compose[^/]*\\.ya?ml|\\.env)|\\.[^/]*"));
   }
 
-  private Outcome outcome(String file, byte[] given, Optional<byte[]> applied) {
+  /** Without an earlier upload, it is a new file. */
+  private static Outcome ofDeleted(byte[] given, Optional<String> last) {
+    return last.map(it -> it.equals(Sha256.of(given)) ? Outcome.KEPT : Outcome.CONFLICT)
+        .orElse(Outcome.WRITTEN);
+  }
+
+  private Outcome outcome(
+      String file, byte[] given, Optional<String> last, Optional<byte[]> applied) {
     Path path = folder().path().resolve(file);
     if (Files.notExists(path, LinkOption.NOFOLLOW_LINKS)) {
       return Outcome.WRITTEN;
@@ -90,11 +104,9 @@ record UploadedFiles(String name, StackStore store) {
     if (is(now, given)) {
       return applied.isPresent() ? Outcome.SAME : Outcome.WRITTEN;
     }
-    String last = hashes().get(file);
-    if (last != null) {
-      boolean isUntouched = now.map(Sha256::of).filter(last::equals).isPresent();
-      Outcome changed = isUntouched ? Outcome.WRITTEN : Outcome.CONFLICT;
-      return last.equals(Sha256.of(given)) ? Outcome.KEPT : changed;
+    if (last.isPresent()) {
+      Outcome changed = now.map(Sha256::of).equals(last) ? Outcome.WRITTEN : Outcome.CONFLICT;
+      return last.get().equals(Sha256.of(given)) ? Outcome.KEPT : changed;
     }
     // Nothing is noted for an adopted stack, after a rollback, and by earlier releases.
     if (applied.filter(it -> is(now, it)).isPresent()

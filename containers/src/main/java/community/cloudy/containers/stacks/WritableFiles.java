@@ -3,6 +3,7 @@ package community.cloudy.containers.stacks;
 import community.cloudy.containers.data.DeclaredMounts;
 import community.cloudy.containers.policy.Yaml;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -31,6 +32,27 @@ record WritableFiles(String name, StackStore store) {
     return live;
   }
 
+  /** Tells which files are gone from a mounted folder that has others: the app has deleted them. */
+  Predicate<String> deleted(int version) {
+    Path home = folder().path();
+    List<Path> filled =
+        new DeclaredMounts(model(version))
+            .writable().stream()
+                .filter(it -> it.startsWith(home) && !it.equals(home) && hasEntries(it))
+                .toList();
+    return file ->
+        filled.stream().anyMatch(home.resolve(file)::startsWith)
+            && Files.notExists(home.resolve(file), LinkOption.NOFOLLOW_LINKS);
+  }
+
+  private static boolean hasEntries(Path folder) {
+    try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
+      return entries.iterator().hasNext();
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   /**
    * Returns a version's files without those that are in place, and so keep owner, mode and inode.
    */
@@ -55,7 +77,11 @@ record WritableFiles(String name, StackStore store) {
 
   /** Tells whether the app has written any, into this version or an earlier one. */
   boolean areWritten(int version) {
-    return Files.exists(noted().file()) || (version != 0 && !changed(version).isEmpty());
+    return Files.exists(noted().file())
+        || (version != 0
+            && (!changed(version).isEmpty()
+                || store.versions(name).files(version).content().keySet().stream()
+                    .anyMatch(deleted(version))));
   }
 
   /** Tells whether a version's other files, which only the owner writes, differ in the folder. */
@@ -98,6 +124,7 @@ record WritableFiles(String name, StackStore store) {
     return store
         .versions(name)
         .files(version)
+        .only(deleted(version).negate())
         .only(it -> !apps.test(it) || Files.notExists(home.resolve(it), LinkOption.NOFOLLOW_LINKS));
   }
 
@@ -155,11 +182,14 @@ record WritableFiles(String name, StackStore store) {
   }
 
   Predicate<String> appFiles(int version) {
+    return appFiles(model(version));
+  }
+
+  private Yaml.Fields model(int version) {
     Versions versions = store.versions(name);
-    return appFiles(
-        versions.numbers().contains(version)
-            ? Deployment.model(versions.runText(version))
-            : store.lastRun(name));
+    return versions.numbers().contains(version)
+        ? Deployment.model(versions.runText(version))
+        : store.lastRun(name);
   }
 
   private Predicate<String> appFiles(Yaml.Fields run) {

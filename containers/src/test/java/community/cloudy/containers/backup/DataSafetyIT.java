@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -123,6 +124,20 @@ final class DataSafetyIT {
     node.stacks().remove(NAME, false, Progress.NONE);
     restore(id, false);
     assertThatThrownBy(() -> update(second, false)).hasMessageContaining("upload: app.db.");
+  }
+
+  @Test
+  void anUploadedFileThatTheAppDeletedStaysDeleted() throws Exception {
+    UnaryOperator<StackFiles> filled = it -> it.with("data/welcome", "hi").with("data/seed", "1");
+    create(filled.apply(app("true", "'./data:/data'")));
+    shell("rm /data/welcome; echo 2 >/data/seed");
+
+    restore(save(), false);
+    assertThatThrownBy(() -> update(filled.apply(app("false", "'./data:/data'")), false))
+        .hasMessageContaining("the service app");
+    update(filled.apply(app(":", "'./data:/data'")), false);
+
+    assertThat(shell("ls /data; cat /data/seed")).isEqualTo("seed\n2");
   }
 
   @Test
