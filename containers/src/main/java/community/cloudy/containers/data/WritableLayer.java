@@ -104,16 +104,44 @@ public record WritableLayer(
   public Optional<String> dataFolder(Path pipes) throws IOException {
     Set<String> folders = paths.stream().map(WritableLayer::folder).collect(Collectors.toSet());
     List<String> files = paths.stream().filter(it -> isData(it) && !folders.contains(it)).toList();
-    Optional<String> database =
-        files.stream().filter(DATABASE.asPredicate()).min(Comparator.comparingInt(String::length));
-    if (database.isPresent()) {
-      return database.map(WritableLayer::folder);
-    }
     List<Place> places = mounts.stream().flatMap(it -> place(it).stream()).distinct().toList();
+    Optional<String> database =
+        files.stream().filter(this::isDatabase).min(Comparator.comparingInt(String::length));
+    if (database.isPresent()) {
+      return isCopied(database.get(), places)
+          ? Optional.empty()
+          : database.map(WritableLayer::folder);
+    }
     Optional<String> fullest = places.isEmpty() ? Optional.empty() : fullest(files);
     return fullest.isPresent() && countEmpty(places, pipes) == places.size()
         ? fullest
         : Optional.empty();
+  }
+
+  /** SQLite keeps its newest rows beside a database, also if that is one mounted file. */
+  private boolean isDatabase(String file) {
+    return DATABASE.matcher(file).find()
+        || mounts.stream().anyMatch(it -> file.equals(it.target() + "-wal"));
+  }
+
+  /** Tells whether the owner has stopped it, and copied the file to where it stays. */
+  private boolean isCopied(String file, List<Place> places) throws IOException {
+    if (places.isEmpty() || engine.containers().inspect(container).summary().state().isUp()) {
+      return false;
+    }
+    String size = engine.containers().fileSize(container, file) + "c";
+    String name = file.substring(file.lastIndexOf('/') + 1).replaceAll("[\\[*?\\\\]", "?");
+    try (Carrier carrier = Carrier.at(engine, places)) {
+      for (int i = 0; i < places.size(); i++) {
+        String root = carrier.within(i, "");
+        if (!carrier
+            .run("find", root, "-maxdepth", "4", "-name", name, "-size", size, "-print", "-quit")
+            .isEmpty()) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   static boolean isData(String path) {

@@ -248,6 +248,36 @@ final class DataSafetyIT {
   }
 
   @Test
+  void aDatabaseInsideAContainerStopsAnUpdateUntilItIsCopiedAsTheManualSays() throws Exception {
+    create(app("true", "'data:/data'"));
+    shell("touch /data/settings; mkdir -p /app/db; echo rows >/app/db/m.sqlite; chown 7 /app/db/*");
+    StackFiles right = app("true", "'data:/app/db'");
+    String container = node.dockerd().container(NAME, "app");
+    node.dockerd().docker("stop", container);
+    assertThatThrownBy(() -> update(right, false)).hasMessageContaining("app:/app/db");
+
+    Exec.run(
+        "sh",
+        "-ec",
+        "docker -H $0 cp $1:/app/db/. - | tar -x --numeric-owner -C $2",
+        node.dockerd().host(),
+        container,
+        node.engine().volumes().inspect("shop_data").path());
+    update(right, false);
+
+    assertThat(shell("cat /app/db/m.sqlite; stat -c %u /app/db/m.sqlite")).isEqualTo("rows\n7");
+  }
+
+  @Test
+  void theLogOfAMountedDatabaseStopsAnUpdate() throws Exception {
+    create(app("true", "'./app.db:/app/app.db'").with("app.db", "old rows"));
+    shell("echo new rows >/app/app.db-wal");
+
+    assertThatThrownBy(() -> update(app(":", "'./app.db:/app/app.db'"), false))
+        .hasMessageContaining("app:/app");
+  }
+
+  @Test
   void downKeepsWhatContainersWroteAndTheVolumesOfEachOne() throws Exception {
     create(app(Dockerd.BUSYBOX, "hostname >>/own/starts", "/own", "deploy: {replicas: 2}"));
     List<String> before = node.dockerd().docker("ps", "-q").lines().toList();
