@@ -124,6 +124,7 @@ final class CoreState {
           cache("kills.json", JSON),
           cache("maintenance.json", JSON),
           cache("layers", TEXT),
+          cache("layers.replaced", TEXT),
           cache("restart-policies", TEXT),
           cache("made", UNCHECKED),
           cache("*.yaml", UNCHECKED),

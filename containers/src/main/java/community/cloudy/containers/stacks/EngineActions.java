@@ -149,8 +149,15 @@ final class EngineActions implements StackActions {
   /** An undo leaves its cause as the stack's problem; {@code up} clears that. */
   private void recreate(Context context) {
     boolean undoes = !context.record().problem().isEmpty();
+    Runnable starting =
+        () -> {
+          if (undoes) {
+            fillContainers(() -> ReplacedContainers.undo(store, engine, name));
+          }
+          context.starting().run();
+        };
     runtime.recreate(
-        undoes ? LayerPolicy.DISCARD : LayerPolicy.PROTECT, context.starting(), context.progress());
+        undoes ? LayerPolicy.DISCARD : LayerPolicy.PROTECT, starting, context.progress());
   }
 
   private void apply(Context context) {
@@ -160,6 +167,9 @@ final class EngineActions implements StackActions {
       keepWritten(context.record());
     }
     writeFiles(version, saving.restoresFolder());
+    if (context.saving().isPresent()) {
+      ReplacedContainers.noteForUndo(store, name, List.of());
+    }
     if (context.record().up()) {
       saving.containerFiles().ifPresent(any -> runtime.down(context.progress()));
       runtime.bringUp(
@@ -177,6 +187,7 @@ final class EngineActions implements StackActions {
         store.hooks().verifyResumed(name, version);
       }
     }
+    ReplacedContainers.noteForUndo(store, name, List.of());
     noteOutcome(version, "applied");
   }
 

@@ -6,9 +6,14 @@ import community.cloudy.base.SafeFile;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.data.WritableLayer;
+import community.cloudy.containers.engine.Container;
+import community.cloudy.containers.engine.ContainerState;
+import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.engine.EngineException;
 import java.io.BufferedOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,6 +25,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,8 +46,8 @@ final class ReplacedContainers {
 
   private ReplacedContainers() {}
 
-  /** Saves the layers of stopped containers, all or none, and says where. */
-  static void save(
+  /** Saves the layers of stopped containers, all or none, says where, and returns the tars. */
+  static List<Path> save(
       StackStore store, String stack, Map<String, WritableLayer> layers, Progress progress) {
     Path folder = store.root().resolve(FOLDER).resolve(stack);
     String time = TIME.format(Instant.now());
@@ -54,7 +61,8 @@ final class ReplacedContainers {
         write(it.getValue(), tar);
       }
       SafeFile.sync(folder);
-      earlier.forEach(ReplacedContainers::delete);
+      Set<String> needed = noted(store, stack).read();
+      earlier.stream().filter(it -> !needed.contains("" + it)).forEach(ReplacedContainers::delete);
     } catch (IOException e) {
       written.forEach(ReplacedContainers::delete);
       throw new StackException(
@@ -63,6 +71,35 @@ final class ReplacedContainers {
           e);
     }
     progress.note(Message.of("container-files-kept", KEPT.toDays(), folder).toString());
+    return written;
+  }
+
+  /** Notes the tars from before a change; with none, forgets those of an earlier change. */
+  static void noteForUndo(StackStore store, String stack, List<Path> tars) {
+    if (tars.isEmpty() || noted(store, stack).read().isEmpty()) {
+      noted(store, stack).write(tars.stream().map(Path::toString).collect(Collectors.toSet()));
+    }
+  }
+
+  /** Unpacks them into the containers that an undo has made. A failure must not keep them down. */
+  static void undo(StackStore store, Engine engine, String stack) {
+    for (String tar : noted(store, stack).read()) {
+      for (Container container : new Projects(engine).containers(stack)) {
+        if (container.state() == ContainerState.CREATED
+            && tar.endsWith("Z_" + container.instance() + ".tar")) {
+          try (InputStream in = Files.newInputStream(Path.of(tar))) {
+            engine.containers().copyIn(container.id(), in);
+          } catch (IOException | EngineException e) {
+            log.warn("files of a container not put back path={} reason={}", tar, e.getMessage());
+          }
+        }
+      }
+    }
+    noteForUndo(store, stack, List.of());
+  }
+
+  private static LineFile noted(StackStore store, String stack) {
+    return new LineFile(store.state(stack).resolve("layers.replaced"));
   }
 
   static void write(WritableLayer layer, Path tar) throws IOException {

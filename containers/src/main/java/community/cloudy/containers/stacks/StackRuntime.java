@@ -135,7 +135,10 @@ record StackRuntime(String name, StackStore store, AppliedStacks applied, Engine
       layers = applied.layers().layers(name);
     }
     if (!layers.isEmpty()) {
-      ReplacedContainers.save(store, name, layers, progress);
+      List<Path> tars = ReplacedContainers.save(store, name, layers, progress);
+      if (journal.state().intended() != 0 && !operation.has(Operation.Flag.STARTED)) {
+        ReplacedContainers.noteForUndo(store, name, tars);
+      }
     }
   }
 

@@ -278,6 +278,17 @@ final class DataSafetyIT {
   }
 
   @Test
+  void aFailedUpdateBringsBackWhatTheContainerWroteOutsideItsMounts() throws Exception {
+    create(app("true", "'data:/data'"));
+    shell("echo mine >/local.conf");
+
+    assertThatThrownBy(() -> update(app("echo new >/local.conf; false", "'data:/data'"), false))
+        .hasMessageContaining("the service app");
+
+    assertThat(shell("cat /local.conf")).isEqualTo("mine");
+  }
+
+  @Test
   void downKeepsWhatContainersWroteAndTheVolumesOfEachOne() throws Exception {
     create(app(Dockerd.BUSYBOX, "hostname >>/own/starts", "/own", "deploy: {replicas: 2}"));
     List<String> before = node.dockerd().docker("ps", "-q").lines().toList();
